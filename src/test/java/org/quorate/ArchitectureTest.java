@@ -32,8 +32,9 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.quorate.analysis.ClusterSoftware;
-import org.quorate.analysis.PacemakerVersion;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.software.ClusterSoftware;
+import org.quorate.analysis.software.PacemakerVersion;
 import org.quorate.model.AgentName;
 import org.quorate.model.Design;
 import org.quorate.model.FencingLevel;
@@ -112,7 +113,7 @@ class ArchitectureTest {
     /// The other packages in this list read fencing from input, or translate it for output.
     @ArchTest
     static final ArchRule ONE_BUILDER_OF_FENCING = noClasses().that()
-            .resideOutsideOfPackages("org.quorate.fencing", "org.quorate.model", "org.quorate.agents", "org.quorate.analysis",
+            .resideOutsideOfPackages("org.quorate.fencing", "org.quorate.model", "org.quorate.agents", "org.quorate.analysis..",
                     "org.quorate.cib", "org.quorate.importing..", "org.quorate.export..", "org.quorate.lab")
             .and().doNotHaveSimpleName("PlannedLevel")
             .should().accessTargetWhere(target(name("<init>")).and(target(owner(assignableTo(FencingLevel.class).or(assignableTo(Sbd.class))))))
@@ -162,7 +163,7 @@ class ArchitectureTest {
             entry("jakarta.xml.bind", List.of("cib")),
             entry("tools.jackson", List.of("agents", "cli", "cli.output", "designfile", "importing.pcs")),
             entry("org.yaml.snakeyaml", List.of("designfile.yaml", "importing.ansible")),
-            entry("org.jgrapht", List.of("analysis", "layout.services", "rules.resources", "simulate.goal.search", "simulate.schedule")),
+            entry("org.jgrapht", List.of("analysis..", "layout.services", "rules.resources", "simulate.goal.search", "simulate.schedule")),
             entry("org.eclipse.elk", List.of("layout", "layout.services")),
             entry("org.eclipse.emf", List.of("layout", "layout.services")),
             entry("com.google.common", List.of("address", "export.pcs", "importing.source", "report")),
@@ -204,12 +205,9 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule NO_CYCLES = slices().matching("org.quorate.(**)").should().beFreeOfCycles();
 
-    @Test
-    void newFactsGoIntoSubPackagesOfAnalysis() throws IOException {
-        try (Stream<Path> entries = Files.list(Path.of("src/main/java/org/quorate/analysis"))) {
-            assertThat(entries.filter(Files::isRegularFile).count()).as("files in analysis itself").isLessThanOrEqualTo(155);
-        }
-    }
+    @ArchTest
+    static final ArchRule FACTS_ARE_DIVIDED_BY_SUBJECT = noClasses().that().doNotBelongToAnyOf(Facts.class)
+            .and().doNotHaveSimpleName("package-info").should().resideInAPackage("org.quorate.analysis");
 
     @ArchTest
     static final ArchRule ONE_TYPE_OF_ADDRESS = noClasses().that().resideOutsideOfPackage("org.quorate.address")

@@ -278,7 +278,8 @@ public final class Designs {
     public Designs fenceEach() {
         int number = 1;
         for (String node : Facts.of(design().topology()).nodes().all().stream()
-                .filter(node -> node.kind() != org.quorate.analysis.Node.Kind.GUEST).map(org.quorate.analysis.Node::name).toList()) {
+                .filter(node -> node.kind() != org.quorate.analysis.nodes.Node.Kind.GUEST)
+                .map(org.quorate.analysis.nodes.Node::name).toList()) {
             String name = "fence-" + node;
             fence(name, "fence_ipmilan", node).param(name, "ip", "10.8.0." + number++).param(name, "username", "admin");
             change(Primitive.class, name, each -> each.withInstanceAttributes(NvSet.with(each.instanceAttributes(), "password",

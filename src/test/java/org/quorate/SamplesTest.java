@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.RemoteWatchdogs;
+import org.quorate.analysis.fencing.availability.RemoteWatchdogs;
 import org.quorate.blueprint.Distributions;
 import org.quorate.designfile.DesignFile;
 import org.quorate.designfile.DesignSchema;

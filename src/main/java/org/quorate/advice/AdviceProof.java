@@ -12,7 +12,7 @@ import org.quorate.advice.cure.FixDoubt;
 import org.quorate.advice.cure.FixSideEffect;
 import org.quorate.advice.cure.Note;
 import org.quorate.advice.cure.Trouble;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.hardware.Part;
 import org.quorate.diff.Interruptions;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Trait;

@@ -20,7 +20,7 @@ import org.quorate.advice.cure.Cure;
 import org.quorate.advice.cure.Cures;
 import org.quorate.advice.cure.StandardDesign;
 import org.quorate.advice.cure.Trouble;
-import org.quorate.analysis.LongWork;
+import org.quorate.analysis.work.LongWork;
 import org.quorate.rules.Rules;
 import org.quorate.simulate.goal.cause.CauseChain;
 import org.quorate.simulate.safety.CheckedDesign;

@@ -7,8 +7,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.fencing.availability.FencePaths;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.Endpoints;
 import org.quorate.finding.Finding;
 import org.quorate.finding.FindingChanges;
 import org.quorate.finding.FindingId;
@@ -142,9 +144,9 @@ final class ClosingSteps {
             if (error.subjects().contains(node.element())) {
                 if (error.has(Trait.FENCING_METHOD)) {
                     facts.fencing().covering(node.name())
-                            .forEach(device -> suspects.addAll(facts.fencePaths().wiring().sharedWithAllLinks(device, node)));
+                            .forEach(device -> suspects.addAll(FencePaths.of(facts).sharedWithAllLinks(device, node)));
                 } else {
-                    facts.endpoints().of(node).host().ifPresent(suspects::add);
+                    Endpoints.of(facts).of(node).host().ifPresent(suspects::add);
                 }
             }
         }

@@ -9,7 +9,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.advice.cure.Note;
-import org.quorate.analysis.Lazy;
+import org.quorate.analysis.work.Lazy;
 import org.quorate.diff.instructions.Instructions;
 import org.quorate.export.pcs.ManualStep;
 import org.quorate.finding.Finding;

@@ -2,7 +2,7 @@ package org.quorate.advice;
 
 import java.util.Map;
 import java.util.function.ToLongFunction;
-import org.quorate.analysis.hardware.HardwareKind;
+import org.quorate.analysis.preparation.HardwareKind;
 import org.quorate.export.change.HardwareChanges;
 import org.quorate.model.ClusterElement;
 import org.quorate.model.Element;

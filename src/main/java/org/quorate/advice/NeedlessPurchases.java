@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.advice.cure.Candidate;
 import org.quorate.advice.cure.Note;
-import org.quorate.analysis.LongWork;
+import org.quorate.analysis.work.LongWork;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
 import org.quorate.model.Design;

@@ -3,7 +3,7 @@ package org.quorate.advice;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.quorate.analysis.Lazy;
+import org.quorate.analysis.work.Lazy;
 import org.quorate.model.Design;
 import org.quorate.model.edit.Edit;
 import org.quorate.simulate.goal.Assumption;

@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceAgent;
+import org.quorate.analysis.fencing.FenceAgent;
 import org.quorate.analysis.storage.StorageKind;
 import org.quorate.fencing.SbdDefaults;
 import org.quorate.model.ClusterNode;

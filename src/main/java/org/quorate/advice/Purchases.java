@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.quorate.analysis.hardware.HardwareKind;
+import org.quorate.analysis.preparation.HardwareKind;
 import org.quorate.analysis.storage.StorageKind;
 import org.quorate.export.change.HardwareChange;
 import org.quorate.export.change.HardwareChange.Added;

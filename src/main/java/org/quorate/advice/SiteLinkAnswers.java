@@ -2,8 +2,8 @@ package org.quorate.advice;
 
 import java.util.List;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.paths.MissingSiteLinks;
-import org.quorate.analysis.paths.MissingSiteLinks.Pair;
+import org.quorate.analysis.cabling.MissingSiteLinks;
+import org.quorate.analysis.cabling.MissingSiteLinks.Pair;
 import org.quorate.compose.Fresh;
 import org.quorate.compose.cabling.SiteLinks;
 import org.quorate.model.Design;

@@ -11,6 +11,39 @@ import org.quorate.agents.AgentBehaviour;
 import org.quorate.agents.AgentDescriptions;
 import org.quorate.agents.AgentTrait;
 import org.quorate.agents.FamilyParameters;
+import org.quorate.analysis.constraints.Colocations;
+import org.quorate.analysis.constraints.Guests;
+import org.quorate.analysis.constraints.Locations;
+import org.quorate.analysis.constraints.Preferences;
+import org.quorate.analysis.constraints.Probes;
+import org.quorate.analysis.constraints.StartOrder;
+import org.quorate.analysis.effective.CibOnlyNodes;
+import org.quorate.analysis.effective.Effective;
+import org.quorate.analysis.effective.HostsByName;
+import org.quorate.analysis.effective.IgnoredSettings;
+import org.quorate.analysis.effective.Observed;
+import org.quorate.analysis.effective.Origins;
+import org.quorate.analysis.effective.Tie;
+import org.quorate.analysis.fencing.FenceTimeouts;
+import org.quorate.analysis.fencing.FenceWiring;
+import org.quorate.analysis.fencing.Fencing;
+import org.quorate.analysis.fencing.SbdFacts;
+import org.quorate.analysis.hardware.Platform;
+import org.quorate.analysis.hardware.PortSwitches;
+import org.quorate.analysis.nodes.Nodes;
+import org.quorate.analysis.nodes.Remote;
+import org.quorate.analysis.nodes.ToldAttributes;
+import org.quorate.analysis.resources.Actions;
+import org.quorate.analysis.resources.Resources;
+import org.quorate.analysis.software.ClusterSoftware;
+import org.quorate.analysis.software.PacemakerVersion;
+import org.quorate.analysis.values.CorosyncNumbers;
+import org.quorate.analysis.values.PacemakerValues;
+import org.quorate.analysis.values.Unread;
+import org.quorate.analysis.votes.Totem;
+import org.quorate.analysis.votes.Votes;
+import org.quorate.analysis.work.Lazy;
+import org.quorate.analysis.work.LongWork;
 import org.quorate.fencing.ParameterSpelling;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Distribution;
@@ -18,7 +51,9 @@ import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
 import org.quorate.model.Topology;
 
-/// All facts of a topology, each computed when first asked for and then kept. Safe for several threads.
+/// The facts of a topology, each computed when first asked for and then kept. Safe for several threads.
+///
+/// The accessors return what the configuration states. The facts that build on these have a method `of`, which uses [#keep].
 public final class Facts {
 
     private final Topology topology;
@@ -33,36 +68,24 @@ public final class Facts {
     private final Lazy<List<Tie>> ties;
     private final Lazy<Origins> origins;
     private final Lazy<SbdFacts> sbd;
-    private final Lazy<List<Gap>> gaps;
     private final Lazy<List<Unread>> corosyncUnread;
     private final Lazy<List<Unread>> pacemakerUnread;
     private final Lazy<Resources> resources;
     private final Lazy<Nodes> nodes;
-    private final Lazy<List<Facts>> attributeVariants;
     private final Lazy<ToldAttributes> toldAttributes;
     private final Lazy<List<Remote>> remotes;
     private final Lazy<Votes> votes;
     private final Lazy<Preferences> preferences;
     private final Lazy<Locations> locations;
-    private final Lazy<FencePaths> fencePaths;
-    private final Lazy<FencingMatrix> fencingMatrix;
-    private final Lazy<FenceDelays> fenceDelays;
     private final Lazy<FenceTimeouts> fenceTimeouts;
+    private final Lazy<FenceWiring> fenceWiring;
+    private final Lazy<PortSwitches> portSwitches;
     private final Lazy<Guests> guests;
     private final Lazy<Fencing> fencing;
-    private final Lazy<FailureDomains> failureDomains;
-    private final Lazy<Links> links;
-    private final Lazy<FaultTree> faultTree;
-    private final Lazy<Endpoints> endpoints = new Lazy<>(() -> new Endpoints(this));
-    private final Lazy<Flows> flows = new Lazy<>(() -> new Flows(this));
-    private final Lazy<Routes> routes = new Lazy<>(() -> new Routes(this));
-    private final Lazy<Members> members = new Lazy<>(() -> new Members(this));
     private final Lazy<Map<Primitive, AgentBehaviour>> behaviours = new Lazy<>(this::describeAll);
     private final Lazy<Totem> totem;
-    private final Lazy<Capacity> capacity;
     private final Lazy<Colocations> colocations;
     private final Lazy<StartOrder> startOrder;
-    private final Lazy<FenceAvailability> fenceAvailability;
     private final Lazy<Probes> probes;
     private final Lazy<Actions> actions;
     private final Lazy<Optional<Platform>> platform;
@@ -82,31 +105,23 @@ public final class Facts {
         this.strays = List.copyOf(strays);
         origins = new Lazy<>(() -> Origins.of(topology));
         sbd = new Lazy<>(() -> new SbdFacts(topology, version(), agents, origins()));
-        gaps = new Lazy<>(() -> Gap.of(this));
         corosyncUnread = new Lazy<>(() -> CorosyncNumbers.unread(topology, software));
         pacemakerUnread = new Lazy<>(() -> PacemakerValues.unread(topology, version()));
         resources = new Lazy<>(() -> Resources.of(topology, agents));
         nodes = new Lazy<>(() -> Nodes.of(topology));
         toldAttributes = new Lazy<>(() -> ToldAttributes.of(topology, agents, nodes()));
-        attributeVariants = new Lazy<>(() -> PossibleAttributes.variants(this));
         remotes = new Lazy<>(() -> Remote.of(topology, nodes()));
         votes = new Lazy<>(() -> Votes.of(topology, sbd().breaksTies()));
-        preferences = new Lazy<>(() -> Preferences.of(this));
+        preferences = new Lazy<>(() -> new Preferences(topology, nodes(), resources(), toldAttributes));
         fencing = new Lazy<>(() -> Fencing.of(topology, software, agents, nodes(), sbd(), origins(), resources()));
         locations = new Lazy<>(() -> new Locations(nodes(), resources(), preferences()));
-        fencePaths = new Lazy<>(() -> new FencePaths(this));
         guests = new Lazy<>(() -> new Guests(remotes(), resources(), locations()));
-        fenceDelays = new Lazy<>(() -> new FenceDelays(topology, version(), fencing(), nodes(), votes(), fencePaths()));
         fenceTimeouts = new Lazy<>(() -> new FenceTimeouts(topology, version(), sbd()));
-        fencingMatrix = new Lazy<>(() -> FencingMatrix.of(this));
-        links = new Lazy<>(() -> Links.of(topology, software, this::members));
-        faultTree = new Lazy<>(() -> FaultTreeReading.of(this));
-        failureDomains = new Lazy<>(() -> FailureDomains.of(topology, faultTree()));
+        fenceWiring = new Lazy<>(() -> new FenceWiring(topology, nodes()));
+        portSwitches = new Lazy<>(() -> new PortSwitches(topology));
         totem = new Lazy<>(() -> Totem.of(topology, software));
-        capacity = new Lazy<>(() -> Capacity.of(topology, nodes(), resources(), locations()));
         colocations = new Lazy<>(() -> Colocations.of(topology, resources()));
         startOrder = new Lazy<>(() -> StartOrder.of(topology, resources(), locations()));
-        fenceAvailability = new Lazy<>(() -> new FenceAvailability(this));
         probes = new Lazy<>(() -> Probes.of(resources(), nodes(), locations()));
         actions = new Lazy<>(() -> new Actions(topology.cluster().operationDefaults()));
         platform = new Lazy<>(() -> Platform.of(topology, agents));
@@ -220,11 +235,6 @@ public final class Facts {
         return ties.get();
     }
 
-    /// The same cluster with values that its unknown node attributes may have. Empty if nothing depends on them.
-    public List<Facts> attributeVariants() {
-        return attributeVariants.get();
-    }
-
     /// Which parts of the cluster's configuration are known at all.
     public Origins origins() {
         return origins.get();
@@ -235,19 +245,9 @@ public final class Facts {
         return sbd.get();
     }
 
-    /// What is not known and counts for predictions.
-    public List<Gap> gaps() {
-        return gaps.get();
-    }
-
     /// Nodes that corosync.conf has and the CIB beside it has not.
     public List<ClusterNode> unseen() {
         return CibOnlyNodes.unseen(topology);
-    }
-
-    /// How corosync encrypts; empty: it is corosync 2, which has other defaults.
-    public Optional<Encryption> encryption() {
-        return software.isCorosync2() ? Optional.empty() : Optional.of(Encryption.of(topology));
     }
 
     /// Options of corosync whose values it refuses.
@@ -299,9 +299,14 @@ public final class Facts {
         return fencing.get();
     }
 
-    /// Who executes fence devices, what powers and connects them.
-    public FencePaths fencePaths() {
-        return fencePaths.get();
+    /// The BMCs and PDUs behind fence devices.
+    public FenceWiring fenceWiring() {
+        return fenceWiring.get();
+    }
+
+    /// The switches that ports can be connected to.
+    public PortSwitches portSwitches() {
+        return portSwitches.get();
     }
 
     /// What runs inside guest nodes.
@@ -309,64 +314,14 @@ public final class Facts {
         return guests.get();
     }
 
-    /// How long fencing waits before it begins.
-    public FenceDelays fenceDelays() {
-        return fenceDelays.get();
-    }
-
     /// After what time fence devices are given up.
     public FenceTimeouts fenceTimeouts() {
         return fenceTimeouts.get();
     }
 
-    /// Every way to fence each node, with verdicts.
-    public FencingMatrix fencingMatrix() {
-        return fencingMatrix.get();
-    }
-
-    /// What dies with what.
-    public FailureDomains failureDomains() {
-        return failureDomains.get();
-    }
-
-    /// What needs what in order to work.
-    public FaultTree faultTree() {
-        return faultTree.get();
-    }
-
-    /// Corosync's links and what carries them.
-    public Links links() {
-        return links.get();
-    }
-
-    /// The objects behind addresses.
-    public Endpoints endpoints() {
-        return endpoints.get();
-    }
-
-    /// Who must reach what.
-    public Flows flows() {
-        return flows.get();
-    }
-
-    /// The paths of flows.
-    public Routes routes() {
-        return routes.get();
-    }
-
-    /// The cluster nodes by number, and their partitions.
-    public Members members() {
-        return members.get();
-    }
-
     /// How long corosync takes to notice.
     public Totem totem() {
         return totem.get();
-    }
-
-    /// What nodes offer and virtual machines ask for.
-    public Capacity capacity() {
-        return capacity.get();
     }
 
     /// Which resources are tied to one node, and which are kept apart.
@@ -377,11 +332,6 @@ public final class Facts {
     /// What has to be up before what.
     public StartOrder startOrder() {
         return startOrder.get();
-    }
-
-    /// Who can still be fenced while something else has failed.
-    public FenceAvailability fenceAvailability() {
-        return fenceAvailability.get();
     }
 
     /// What the first start has to look for.
@@ -401,13 +351,19 @@ public final class Facts {
 
     /// The same as [#keep(Class, Object, Supplier)] for a type with one value.
     public <T> T keep(Class<T> type, Supplier<T> computation) {
-        return keep(type, type, computation);
+        return type.cast(kept(type, computation));
     }
 
     /// What somebody else works out of the facts, computed when first asked for and then kept.
     ///
     /// @param variant tells several values of a type from each other
     public <T> T keep(Class<T> type, Object variant, Supplier<T> computation) {
-        return type.cast(further.computeIfAbsent(List.of(type, variant), _ -> new Lazy<>(computation)).get());
+        return type.cast(kept(List.of(type, variant), computation));
+    }
+
+    /// Simulations ask very often, and `get` takes no lock.
+    private Object kept(Object key, Supplier<?> computation) {
+        Lazy<?> known = further.get(key);
+        return (known == null ? further.computeIfAbsent(key, _ -> new Lazy<>(computation)) : known).get();
     }
 }

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.quorate.analysis.Platform;
+import org.quorate.analysis.hardware.Platform;
 import org.quorate.designfile.yaml.Node;
 import org.quorate.designfile.yaml.Node.Mapping;
 import org.quorate.designfile.yaml.Node.Scalar;

@@ -2,7 +2,7 @@ package org.quorate.blueprint;
 
 import java.util.Map;
 import java.util.Optional;
-import org.quorate.analysis.Platform;
+import org.quorate.analysis.hardware.Platform;
 import org.quorate.designfile.form.Definitions;
 import org.quorate.designfile.form.Field;
 import org.quorate.designfile.form.Form;

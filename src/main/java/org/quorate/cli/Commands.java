@@ -18,7 +18,7 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.quorate.agents.CostlyPatternException;
-import org.quorate.analysis.LongWork;
+import org.quorate.analysis.work.LongWork;
 import org.quorate.blueprint.BlueprintException;
 import org.quorate.cli.output.Streams;
 import org.quorate.cli.output.Terminal;

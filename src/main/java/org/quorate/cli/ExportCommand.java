@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.quorate.analysis.Observed;
+import org.quorate.analysis.effective.Observed;
 import org.quorate.cli.output.Streams;
 import org.quorate.cli.output.Terminal;
 import org.quorate.designfile.DesignText;

@@ -3,7 +3,7 @@ package org.quorate.cli;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.quorate.analysis.Observed;
+import org.quorate.analysis.effective.Observed;
 import org.quorate.cli.output.Terminal;
 import org.quorate.diff.Interruptions;
 import org.quorate.model.Design;

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.quorate.analysis.ClusterSoftware;
+import org.quorate.analysis.software.ClusterSoftware;
 import org.quorate.blueprint.Addition;
 import org.quorate.blueprint.Blueprint;
 import org.quorate.blueprint.Blueprints;

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.PropertyEdit;
+import org.quorate.analysis.software.PropertyEdit;
 import org.quorate.fencing.SbdDefaults;
 import org.quorate.model.Design;
 import org.quorate.model.Sbd;

@@ -1,6 +1,6 @@
 package org.quorate.compose;
 
-import org.quorate.analysis.MachineRole;
+import org.quorate.analysis.nodes.MachineRole;
 import org.quorate.model.Element;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.Term;

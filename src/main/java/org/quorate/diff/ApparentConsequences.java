@@ -2,7 +2,7 @@ package org.quorate.diff;
 
 import java.util.List;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Lazy;
+import org.quorate.analysis.work.Lazy;
 import org.quorate.export.change.ObjectChange;
 import org.quorate.export.change.ObjectKey.Type;
 import org.quorate.model.Design;

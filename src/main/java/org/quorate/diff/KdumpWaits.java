@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.quorate.analysis.Durations;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FencingTimes;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.fencing.availability.FencingTimes;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.values.Durations;
 import org.quorate.finding.Severity;
 import org.quorate.text.Ranges;
 

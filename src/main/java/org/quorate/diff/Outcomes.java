@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.quorate.analysis.LongWork;
+import org.quorate.analysis.work.LongWork;
 import org.quorate.finding.Severity;
 import org.quorate.model.ElementId;
 import org.quorate.simulate.comparison.FailureHarms;

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.export.change.ObjectChange;
 import org.quorate.export.change.ObjectChange.Kind;
 import org.quorate.model.Design;

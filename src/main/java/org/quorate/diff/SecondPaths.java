@@ -12,10 +12,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Flow;
-import org.quorate.analysis.Flow.Purpose;
-import org.quorate.analysis.Part;
-import org.quorate.analysis.Remote;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.nodes.Remote;
+import org.quorate.analysis.paths.Flow;
+import org.quorate.analysis.paths.Flow.Purpose;
+import org.quorate.analysis.paths.Flows;
+import org.quorate.analysis.paths.Routes;
 import org.quorate.finding.Severity;
 import org.quorate.model.PhysicalElement;
 import org.quorate.model.SharedStorage;
@@ -48,8 +50,8 @@ final class SecondPaths {
 
     private SecondPaths(Facts facts) {
         topology = facts.topology();
-        facts.flows().all().filter(flow -> flow.purpose() != Purpose.ADMINISTRATION && flow.purpose() != Purpose.DLM)
-                .forEach(flow -> chains.computeIfAbsent(Need.of(flow), _ -> new ArrayList<>()).addAll(facts.routes().of(flow).chains()));
+        Flows.of(facts).all().filter(flow -> flow.purpose() != Purpose.ADMINISTRATION && flow.purpose() != Purpose.DLM)
+                .forEach(flow -> chains.computeIfAbsent(Need.of(flow), _ -> new ArrayList<>()).addAll(Routes.of(facts).of(flow).chains()));
     }
 
     static Stream<Consequence> between(Facts before, Facts after) {

@@ -2,8 +2,8 @@ package org.quorate.diff;
 
 import java.util.List;
 import java.util.Optional;
-import org.quorate.analysis.AttributeUse;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.agents.AttributeUse;
 import org.quorate.export.change.ObjectChange;
 import org.quorate.model.CibRule;
 import org.quorate.model.ColocationConstraint;

@@ -2,7 +2,7 @@ package org.quorate.export;
 
 import java.util.List;
 import java.util.Optional;
-import org.quorate.analysis.Observed;
+import org.quorate.analysis.effective.Observed;
 import org.quorate.drawing.scene.Overlay;
 import org.quorate.drawing.shape.Palette;
 import org.quorate.finding.Finding;

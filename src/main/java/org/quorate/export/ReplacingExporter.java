@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.quorate.agents.RuntimeValues;
-import org.quorate.analysis.UnknownPlatform;
+import org.quorate.analysis.software.UnknownPlatform;
 import org.quorate.finding.LeftOut;
 import org.quorate.model.Design;
 

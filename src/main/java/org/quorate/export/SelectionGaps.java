@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.finding.LeftOut;
 import org.quorate.model.ColocationConstraint;
 import org.quorate.model.ElementId;

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.quorate.agents.AgentBehaviour;
 import org.quorate.agents.Verb;
-import org.quorate.analysis.Flow.Purpose;
+import org.quorate.analysis.paths.Flow.Purpose;
 import org.quorate.model.Numbers;
 import org.quorate.model.Primitive;
 

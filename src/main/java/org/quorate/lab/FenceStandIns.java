@@ -11,14 +11,14 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceAgent;
-import org.quorate.analysis.FenceAgentTimes;
-import org.quorate.analysis.FenceDevice;
-import org.quorate.analysis.FenceLogin;
-import org.quorate.analysis.FenceWiring;
-import org.quorate.analysis.Fencing;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.fencing.FenceAgent;
+import org.quorate.analysis.fencing.FenceAgentTimes;
+import org.quorate.analysis.fencing.FenceDevice;
+import org.quorate.analysis.fencing.FenceLogin;
+import org.quorate.analysis.fencing.FenceWiring;
+import org.quorate.analysis.fencing.Fencing;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.model.FencingLevel;
 import org.quorate.model.Host;
 import org.quorate.model.Numbers;
@@ -64,7 +64,7 @@ record FenceStandIns(Facts facts, Hardware hardware, ResourceStandIns resources,
     private Reply fence(FenceDevice device, Node caller, Node target, Request.Call call) {
         boolean responds = responds(device, caller, target);
         if (!call.hasWaited()) {
-            FenceAgentTimes times = FenceAgentTimes.of(facts, device);
+            FenceAgentTimes times = facts.fenceTimeouts().times(device);
             return new Reply.Wait(times.delay() + (responds ? times.typical() : untilFailure(device)));
         }
         journal.add(responds ? Observation.Kind.DEVICE_SUCCEEDED : Observation.Kind.DEVICE_FAILED, target.name(), device.name());
@@ -83,19 +83,19 @@ record FenceStandIns(Facts facts, Hardware hardware, ResourceStandIns resources,
         if (FenceLogin.lacking(device).contains(FenceLogin.ADDRESS)) {
             return 0;
         }
-        FenceAgentTimes times = FenceAgentTimes.of(facts, device);
+        FenceAgentTimes times = facts.fenceTimeouts().times(device);
         long latest = Math.max(0, facts.fenceTimeouts().ofPacemaker(device).millis() - times.delay() - BEFORE_TIMEOUT);
         return Math.min(times.silence().orElse(latest), latest);
     }
 
     private boolean responds(FenceDevice device, Node caller, Node target) {
-        Optional<Host> host = facts.fencePaths().wiring().behind(device, target.name());
+        Optional<Host> host = facts.fenceWiring().behind(device, target.name());
         return resources.network().fencing().responds(device, host.map(Host::id).flatMap(facts.nodes()::on).orElse(target), caller,
                 hardware.outage());
     }
 
     private List<Part> switched(FenceDevice device, Node target) {
-        FenceWiring wiring = facts.fencePaths().wiring();
+        FenceWiring wiring = facts.fenceWiring();
         Optional<Host> host = wiring.behind(device, target.name()).or(() -> facts.topology().find(target.machine(), Host.class));
         if (host.filter(each -> wiring.misses(device, target.name(), each)).isPresent()) {
             return List.of();

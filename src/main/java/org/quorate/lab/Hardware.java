@@ -7,9 +7,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Outage;
-import org.quorate.analysis.Part;
-import org.quorate.analysis.Unreachable;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.paths.FaultTree;
+import org.quorate.analysis.paths.Outage;
+import org.quorate.analysis.paths.Unreachable;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 import org.quorate.simulate.whatif.event.Event;
@@ -31,7 +32,7 @@ final class Hardware {
     Hardware(Facts facts) {
         this.facts = facts;
         machines = LabMachine.of(facts);
-        outage = facts.faultTree().outage(failed);
+        outage = FaultTree.of(facts).outage(failed);
     }
 
     List<LabMachine> machines() {
@@ -107,7 +108,7 @@ final class Hardware {
     }
 
     private void update() {
-        outage = facts.faultTree().outage(Stream.concat(failed.stream(), poweredOff.stream()).toList(), Set.copyOf(unreachable));
+        outage = FaultTree.of(facts).outage(Stream.concat(failed.stream(), poweredOff.stream()).toList(), Set.copyOf(unreachable));
     }
 
     boolean areSplit(LabMachine one, LabMachine other) {

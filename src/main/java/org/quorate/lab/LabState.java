@@ -2,7 +2,7 @@ package org.quorate.lab;
 
 import java.util.List;
 import java.util.Optional;
-import org.quorate.analysis.Outage;
+import org.quorate.analysis.paths.Outage;
 
 /// The observed state of a lab. Immutable.
 ///

@@ -5,8 +5,9 @@ import org.quorate.agents.AgentBehaviour;
 import org.quorate.agents.AgentTrait;
 import org.quorate.agents.Verb;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceAgent;
-import org.quorate.analysis.Flow;
+import org.quorate.analysis.fencing.FenceAgent;
+import org.quorate.analysis.paths.Flow;
+import org.quorate.analysis.paths.Flows;
 import org.quorate.model.AclRole;
 import org.quorate.model.Alert;
 import org.quorate.model.Bundle;
@@ -53,7 +54,7 @@ public enum Omission {
     private static boolean testsUnknownTarget(Facts facts, Primitive resource) {
         AgentBehaviour agent = facts.agent(resource);
         return (agent.is(AgentTrait.CONNECTIVITY) || agent.value(Verb.PINGS).isPresent())
-                && facts.nodes().all().stream().flatMap(node -> facts.flows().of(resource, node).stream())
+                && facts.nodes().all().stream().flatMap(node -> Flows.of(facts).of(resource, node).stream())
                         .noneMatch(flow -> flow.purpose() == Flow.Purpose.CONNECTIVITY_TEST);
     }
 }

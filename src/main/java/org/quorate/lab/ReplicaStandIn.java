@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentTrait;
-import org.quorate.analysis.PromotionScores;
-import org.quorate.analysis.ReplicaSet;
+import org.quorate.analysis.replicas.PromotionScores;
+import org.quorate.analysis.replicas.ReplicaSet;
 import org.quorate.model.Numbers;
 
 /// Tracks which replicas of a promotable resource have current data, and scores them by the agent catalogue, as predictions do.

@@ -11,10 +11,10 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.quorate.agents.Verb;
-import org.quorate.analysis.Durations;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.OperationTimes;
-import org.quorate.analysis.ReplicaSet;
+import org.quorate.analysis.operations.OperationTimes;
+import org.quorate.analysis.replicas.ReplicaSet;
+import org.quorate.analysis.values.Durations;
 import org.quorate.model.Primitive;
 
 /// Answers the calls of resource agents, and so knows where each resource really runs.

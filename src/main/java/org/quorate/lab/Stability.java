@@ -2,10 +2,10 @@ package org.quorate.lab;
 
 import java.util.List;
 import java.util.Optional;
-import org.quorate.analysis.Actions;
-import org.quorate.analysis.Durations;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Reconnection;
+import org.quorate.analysis.failover.Reconnection;
+import org.quorate.analysis.resources.Actions;
+import org.quorate.analysis.values.Durations;
 import org.quorate.model.Primitive;
 
 /// Decides from observations alone when the cluster has finished reacting.

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.quorate.agents.AgentAction;
 import org.quorate.agents.AgentCatalogue;
 import org.quorate.agents.AgentMetadata;
-import org.quorate.analysis.FenceAgent;
+import org.quorate.analysis.fencing.FenceAgent;
 import org.quorate.cib.XmlElement;
 import org.quorate.cib.XmlText;
 import org.quorate.model.AgentName;

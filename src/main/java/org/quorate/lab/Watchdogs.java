@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.SbdFacts;
+import org.quorate.analysis.fencing.SbdFacts;
 
 /// Stands in for SBD: resets a node that was healthy and then stays unhealthy for the watchdog timeout.
 ///

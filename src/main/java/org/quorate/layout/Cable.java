@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.hardware.Part;
 import org.quorate.model.DirectCable;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;

@@ -11,9 +11,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceDevice;
-import org.quorate.analysis.Fencing;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.fencing.FenceDevice;
+import org.quorate.analysis.fencing.Fencing;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.layout.Box.Kind;
 import org.quorate.model.Diagram;
 import org.quorate.model.Diagram.Spot;
@@ -94,7 +94,7 @@ record FenceBoxes(Facts facts, Diagram diagram, ContainmentBuilder builder, BoxI
 
     /// The site of the unit behind a fence device, else of its targets, where that is one site.
     private BoxId siteOf(FenceDevice device) {
-        Optional<ElementId> unit = facts.fencePaths().wiring().of(device).flatMap(Primitive.Wiring::unit);
+        Optional<ElementId> unit = facts.fenceWiring().of(device).flatMap(Primitive.Wiring::unit);
         Set<BoxId> sites = unit.map(BoxId::of).filter(builder.family()::contains).stream().map(this::site).collect(Collectors.toSet());
         if (sites.isEmpty()) {
             device.targets().forEach(target -> builder.nodeBox(target).ifPresent(box -> sites.add(site(box))));

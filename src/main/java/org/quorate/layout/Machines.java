@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.quorate.analysis.MachineRole;
+import org.quorate.analysis.nodes.MachineRole;
 import org.quorate.layout.Box.Kind;
 import org.quorate.layout.Laid.Child;
 import org.quorate.model.Diagram.Size;

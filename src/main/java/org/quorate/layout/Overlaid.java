@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.quorate.analysis.MachineRole;
+import org.quorate.analysis.nodes.MachineRole;
 import org.quorate.layout.Box.Kind;
 import org.quorate.layout.PreviousPositions.Seat;
 import org.quorate.model.Diagram;

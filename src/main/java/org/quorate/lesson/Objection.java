@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.simulate.quorum.NodeVotes;
 import org.quorate.simulate.quorum.VoteRules;
 import org.quorate.simulate.quorum.VoteState;

@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.MachineRole;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.nodes.MachineRole;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.model.VirtualMachine;
 
 /// A question with the answers that people can choose from. The program makes them, so no author can get one wrong.

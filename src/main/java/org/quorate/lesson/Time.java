@@ -8,7 +8,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.fencing.availability.FenceDelays;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.Placement;
 
@@ -58,7 +59,7 @@ public enum Time {
         long kept = nodes.stream().max(Comparator.comparingLong(node -> placed.entrySet().stream()
                 .filter(entry -> !devices.contains(entry.getKey()) && entry.getValue().equals(Optional.of(node))).count()))
                 .map(node -> delay(facts, node)).orElse(0L);
-        long byPriority = facts.fenceDelays().byPriority();
+        long byPriority = FenceDelays.of(facts).byPriority();
         LongSummaryStatistics all = nodes.stream().mapToLong(node -> delay(facts, node)).summaryStatistics();
         if (nodes.isEmpty()) {
             return 0;
@@ -68,6 +69,6 @@ public enum Time {
     }
 
     private static long delay(Facts facts, String node) {
-        return facts.fencing().covering(node).mapToLong(device -> facts.fenceDelays().base(device, node)).min().orElse(0);
+        return facts.fencing().covering(node).mapToLong(device -> FenceDelays.of(facts).base(device, node)).min().orElse(0);
     }
 }

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Known;
+import org.quorate.analysis.effective.Known;
 import org.quorate.finding.Severity;
 import org.quorate.rules.Harm;
 import org.quorate.rules.Problem;

@@ -2,7 +2,7 @@ package org.quorate.profile;
 
 import java.math.BigDecimal;
 import java.util.Optional;
-import org.quorate.analysis.Durations;
+import org.quorate.analysis.values.Durations;
 
 /// A number, a share such as `1/3`, or a length of time such as `90s`.
 ///

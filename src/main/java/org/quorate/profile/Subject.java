@@ -3,7 +3,7 @@ package org.quorate.profile;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import org.quorate.analysis.Known;
+import org.quorate.analysis.effective.Known;
 import org.quorate.model.ElementId;
 import org.quorate.model.NvSet;
 

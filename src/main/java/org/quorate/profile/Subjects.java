@@ -11,10 +11,11 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.quorate.address.IpAddress;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FailureDomain;
-import org.quorate.analysis.Known;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Votes;
+import org.quorate.analysis.domains.FailureDomain;
+import org.quorate.analysis.domains.FailureDomains;
+import org.quorate.analysis.effective.Known;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.votes.Votes;
 import org.quorate.model.Cluster;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.ElementId;
@@ -179,7 +180,7 @@ enum Subjects {
         Votes votes = facts.votes();
         List<Node> members = facts.nodes().clusterNodes();
         boolean placed = members.stream().allMatch(node -> node.machine().isPresent());
-        return facts.failureDomains().of(kind).map(domain -> {
+        return FailureDomains.of(facts).of(kind).map(domain -> {
             int own = members.stream().filter(node -> node.machine().filter(domain.machines()::contains).isPresent())
                     .mapToInt(node -> votes.nodes().getOrDefault(node.name(), 0)).sum();
             return new Subject(domain.toString(), List.of(domain.element()), key -> switch (key) {
@@ -195,7 +196,7 @@ enum Subjects {
     }
 
     private static Known<String> place(Facts facts, Optional<ElementId> machine, FailureDomain.Kind kind) {
-        return machine.flatMap(id -> facts.failureDomains().of(kind).filter(domain -> domain.machines().contains(id)).findFirst())
+        return machine.flatMap(id -> FailureDomains.of(facts).of(kind).filter(domain -> domain.machines().contains(id)).findFirst())
                 .map(domain -> Subject.known(Optional.of(domain.name()))).orElseGet(Known::unknown);
     }
 

@@ -18,10 +18,11 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.advice.recovery.ClusterCommands;
-import org.quorate.analysis.FencingMatrix;
-import org.quorate.analysis.LongWork;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.fencing.availability.FencingMatrix;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.Links;
+import org.quorate.analysis.work.LongWork;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.FailureKind;
@@ -306,7 +307,7 @@ public final class AcceptanceTests {
     /// Only the loss of one link shows that the other one works.
     private Optional<Trial> eachLink(Node node) {
         Part first = Part.link(node.element(), 0);
-        return Math.min(review.facts().links().count(), review.facts().links().most()) < 2 ? Optional.empty()
+        return Math.min(Links.of(review.facts()).count(), Links.of(review.facts()).most()) < 2 ? Optional.empty()
                 : Optional.of(new Trial("Two Corosync links fail, one at a time", review.whatIf().play(Stream
                         .of(new Event.Fail(first), new Event.Return(first), new Event.Fail(Part.link(node.element(), 1)))
                         .map(List::<Event>of).toList())));
@@ -325,7 +326,7 @@ public final class AcceptanceTests {
     }
 
     private boolean hasUnorderedDevices(Node node) {
-        return review.facts().fencingMatrix().byDevice().anyMatch(row -> row.node().equals(node) && EvidenceSections.isUnordered(row));
+        return FencingMatrix.of(review.facts()).byDevice().anyMatch(row -> row.node().equals(node) && EvidenceSections.isUnordered(row));
     }
 
     private Stream<Primitive> running(Map<String, String> placement, Predicate<Primitive> kind) {
@@ -335,7 +336,7 @@ public final class AcceptanceTests {
 
     /// The device that is tried first, where another way is left without it.
     private Optional<ElementId> firstWay(Node node) {
-        List<FencingMatrix.Way> ways = review.facts().fencingMatrix().byDevice().filter(row -> row.node().equals(node))
+        List<FencingMatrix.Way> ways = FencingMatrix.of(review.facts()).byDevice().filter(row -> row.node().equals(node))
                 .flatMap(row -> row.ways().stream()).filter(way -> way.verdict().isPossible()).toList();
         return ways.size() < 2 ? Optional.empty()
                 : ways.getFirst().cells().stream().map(FencingMatrix.Cell::device).filter(device -> !ways.get(1).uses(device)).findFirst()

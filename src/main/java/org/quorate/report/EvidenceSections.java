@@ -9,11 +9,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.quorate.analysis.Fencing;
-import org.quorate.analysis.FencingMatrix;
-import org.quorate.analysis.Gap;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Verdict;
+import org.quorate.analysis.fencing.Fencing;
+import org.quorate.analysis.fencing.availability.FencingMatrix;
+import org.quorate.analysis.fencing.availability.Verdict;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.Links;
+import org.quorate.analysis.unknown.Gap;
 import org.quorate.finding.Trait;
 import org.quorate.model.Host;
 import org.quorate.rules.CheckResult;
@@ -289,7 +290,7 @@ final class EvidenceSections {
         Set<String> stated = Stream.of(gaps.stream().map(gap -> gap.text() + ".").toList(), review.granted().quorum(),
                 review.granted().fencing(), review.granted().storage()).flatMap(List::stream).collect(Collectors.toSet());
         review.otherAssumptions().stream().filter(text -> !stated.contains(text)).forEach(lines::add);
-        List<Verdict.Reason> reasons = review.facts().fencingMatrix().byDevice().flatMap(row -> row.ways().stream())
+        List<Verdict.Reason> reasons = FencingMatrix.of(review.facts()).byDevice().flatMap(row -> row.ways().stream())
                 .flatMap(way -> way.cells().stream()).map(FencingMatrix.Cell::verdict)
                 .filter(verdict -> verdict.kind() == Verdict.Kind.CONDITIONAL).flatMap(verdict -> verdict.reasons().stream())
                 .distinct().toList();
@@ -299,7 +300,7 @@ final class EvidenceSections {
         if (!conditions.isEmpty()) {
             lines.add("Assumptions about fencing: %s.".formatted(String.join("; ", conditions)));
         }
-        if (review.facts().origins().corosync() && review.facts().nodes().clusterNodes().size() > 1 && review.facts().links().count() == 1
+        if (review.facts().origins().corosync() && review.facts().nodes().clusterNodes().size() > 1 && Links.of(review.facts()).count() == 1
                 && Stream.concat(review.result().findings().stream(), review.result().muted().stream().map(CheckResult.Muted::finding))
                         .noneMatch(finding -> finding.has(Trait.SINGLE_LINK))) {
             lines.add("Corosync has a single link. This report assumes that a bond, the hypervisor or the cloud makes it redundant.");

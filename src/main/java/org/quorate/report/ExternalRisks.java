@@ -6,10 +6,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.quorate.analysis.FenceAgent;
-import org.quorate.analysis.FencingMatrix;
-import org.quorate.analysis.Resources;
-import org.quorate.analysis.Verdict;
+import org.quorate.analysis.fencing.FenceAgent;
+import org.quorate.analysis.fencing.availability.FencingMatrix;
+import org.quorate.analysis.fencing.availability.Verdict;
+import org.quorate.analysis.resources.Resources;
 import org.quorate.model.Host;
 import org.quorate.simulate.sweep.Pinged;
 import org.quorate.simulate.whatif.impact.Services;
@@ -62,7 +62,7 @@ final class ExternalRisks {
     /// A loss of power that no sweep finds, since the design does not say where power comes from: it takes the management controller
     /// along, and no other way is sure to be left.
     private List<Risk> dark() {
-        Map<Boolean, List<String>> nodes = review.facts().fencingMatrix().byDevice()
+        Map<Boolean, List<String>> nodes = FencingMatrix.of(review.facts()).byDevice()
                 .filter(row -> row.possible().stream().anyMatch(this::isByController)
                         && row.possible().stream().allMatch(way -> isByController(way) || DOUBTS.stream().anyMatch(way.verdict()::has)))
                 .collect(Collectors.groupingBy(row -> !row.possible().stream().allMatch(this::isByController), TreeMap::new,

@@ -5,11 +5,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.quorate.analysis.Capacity;
-import org.quorate.analysis.Drift;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Part;
-import org.quorate.analysis.StorageUse;
+import org.quorate.analysis.capacity.Capacity;
+import org.quorate.analysis.failover.Drift;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.paths.FaultTree;
+import org.quorate.analysis.paths.StorageUse;
 import org.quorate.model.Element;
 import org.quorate.model.Network;
 import org.quorate.model.SharedStorage;
@@ -50,7 +51,7 @@ record FailureNotes(Review review, FailureResults results) {
         Facts facts = review.facts();
         SingleFailures singles = SingleFailures.of(review.fresh());
         List<Failure> links =
-                facts.faultTree().parts().stream().filter(part -> part.aspect() == Part.Aspect.LINK && facts.origins().corosync())
+                FaultTree.of(facts).parts().stream().filter(part -> part.aspect() == Part.Aspect.LINK && facts.origins().corosync())
                         .map(part -> singles.result(new Event.Fail(part))).toList();
         if (links.isEmpty()) {
             return "Corosync link failures were not simulated.";

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.quorate.analysis.Gap;
+import org.quorate.analysis.unknown.Gap;
 import org.quorate.rules.SurvivalCaveat;
 import org.quorate.simulate.goal.GoalFailure;
 import org.quorate.simulate.whatif.Outcome;

@@ -7,7 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.quorate.analysis.Links;
+import org.quorate.analysis.paths.Links;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportOptions.Look;
 import org.quorate.export.HardwarePicture;
@@ -135,7 +135,7 @@ final class Figure {
 
     /// Where one link is drawn, people take it for the only one.
     private static List<Html> undrawn(Review review) {
-        Links links = review.facts().links();
+        Links links = Links.of(review.facts());
         List<String> numbers =
                 IntStream.range(0, links.count()).filter(link -> links.network(link).isEmpty()).mapToObj(Integer::toString).toList();
         return numbers.isEmpty() || numbers.size() == links.count() ? List.of()

@@ -10,9 +10,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.agents.Traffic;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Flow.Purpose;
-import org.quorate.analysis.FlowSheet;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.firewall.FlowSheet;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.Flow.Purpose;
+import org.quorate.analysis.paths.Flows;
 import org.quorate.model.Primitive;
 import org.quorate.text.Ranges;
 
@@ -35,7 +36,7 @@ final class FlowsSection {
         folded(facts).forEach((kind, pairs) -> table.row(kind.purpose().label(), nodes(pairs.stream().map(Pair::source).toList(), facts),
                 destinations(pairs, facts), String.join(", ", kind.ports()), kind.network().isEmpty() ? Table.unknown("networks") : kind
                         .network()));
-        List<String> missing = facts.flows().withUnknownPeers().stream().map(Primitive::name).toList();
+        List<String> missing = Flows.of(facts).withUnknownPeers().stream().map(Primitive::name).toList();
         Table.Answered answered = table.answered();
         List<Html> section = new ArrayList<>(List.of(Html.of("h2", "Network flows"), answered.table().html("inventory")));
         answered.line("The design does not specify the %s of these flows.").ifPresent(line -> section.add(Html.of("p", line).styled(

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.Placement;
 import org.quorate.simulate.StartState;

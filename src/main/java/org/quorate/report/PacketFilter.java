@@ -10,8 +10,9 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.address.IpAddress;
-import org.quorate.analysis.Addresses;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.addresses.Addresses;
+import org.quorate.analysis.paths.Links;
 import org.quorate.model.ClusterNode;
 import org.quorate.report.AcceptanceTest.Deed;
 
@@ -67,9 +68,9 @@ final class PacketFilter {
 
     /// Cuts one link of one node. Links that share a port are told apart by their addresses.
     List<Rule> cutLink(String name, int link) {
-        int port = facts.links().port(link);
+        int port = Links.of(facts).port(link);
         Traffic traffic = new Traffic(List.of(link), Integer.toString(port));
-        boolean shared = links().anyMatch(other -> other != link && facts.links().port(other) == port);
+        boolean shared = links().anyMatch(other -> other != link && Links.of(facts).port(other) == port);
         return nodes.stream().filter(node -> node.name().equals(name)).flatMap(node -> (shared
                 ? separate(List.of(node), nodes.stream().filter(other -> !other.equals(node)).toList(), traffic)
                 : isolate(node, traffic)).stream()).toList();
@@ -85,7 +86,7 @@ final class PacketFilter {
     private List<Rule> separate(List<ClusterNode> some, List<ClusterNode> peers, Traffic traffic) {
         Stream<Rule> own = some.stream().flatMap(node -> Stream.concat(drop(node, "INPUT -s", peers, traffic),
                 drop(node, "OUTPUT -d", peers, traffic)));
-        Stream<Rule> multicast = facts.links().transport().equals("udp")
+        Stream<Rule> multicast = Links.of(facts).transport().equals("udp")
                 ? peers.stream().flatMap(peer -> drop(peer, "INPUT -s", some, traffic)) : Stream.empty();
         return Stream.concat(own, multicast).distinct().toList();
     }
@@ -101,7 +102,7 @@ final class PacketFilter {
     }
 
     private String packets(int link, Traffic traffic) {
-        return " -p %s --dport %s".formatted(facts.links().protocol(link), traffic.ports());
+        return " -p %s --dport %s".formatted(Links.of(facts).protocol(link), traffic.ports());
     }
 
     /// The node's name where its address is unknown.
@@ -122,16 +123,17 @@ final class PacketFilter {
 
     /// The numbers of the links on which a node has an address, or link 0 if none is known.
     private IntStream links() {
-        int[] known = IntStream.range(0, facts.links().count())
+        int[] known = IntStream.range(0, Links.of(facts).count())
                 .filter(link -> nodes.stream().anyMatch(node -> link < node.addresses().size() && !node.addresses().get(link).isBlank()))
                 .toArray();
-        return known.length > 0 ? IntStream.of(known) : IntStream.range(0, Math.max(1, facts.links().count()));
+        return known.length > 0 ? IntStream.of(known) : IntStream.range(0, Math.max(1, Links.of(facts).count()));
     }
 
     /// The default ports of all eight links, and the ports that the design specifies.
     private String allPorts() {
         IntSummaryStatistics ports =
-                IntStream.concat(IntStream.of(FIRST_DEFAULT_PORT, LAST_DEFAULT_PORT), links().map(facts.links()::port)).summaryStatistics();
+                IntStream.concat(IntStream.of(FIRST_DEFAULT_PORT, LAST_DEFAULT_PORT), links().map(Links.of(facts)::port))
+                        .summaryStatistics();
         return ports.getMin() + ":" + ports.getMax();
     }
 }

@@ -7,9 +7,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Flow;
-import org.quorate.analysis.Part;
-import org.quorate.analysis.Unreachable;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.paths.FaultTree;
+import org.quorate.analysis.paths.Flow;
+import org.quorate.analysis.paths.Flows;
+import org.quorate.analysis.paths.Routes;
+import org.quorate.analysis.paths.Unreachable;
 import org.quorate.model.Primitive;
 import org.quorate.model.SiteLink;
 import org.quorate.simulate.schedule.Assignment;
@@ -36,17 +39,17 @@ final class PathFailures {
     }
 
     private Optional<Part> siteLink() {
-        return facts.nodes().clusterNodes().stream().limit(1).flatMap(node -> facts.flows().of(node).stream())
-                .flatMap(flow -> facts.routes().of(flow).chains().stream()).flatMap(List::stream)
+        return facts.nodes().clusterNodes().stream().limit(1).flatMap(node -> Flows.of(facts).of(node).stream())
+                .flatMap(flow -> Routes.of(facts).of(flow).chains().stream()).flatMap(List::stream)
                 .filter(part -> facts.topology().find(part.element(), SiteLink.class).isPresent()).findFirst();
     }
 
     /// The last path is not pulled, because that can damage data.
     private Optional<Part> storagePort() {
-        return running(Flow.Purpose.STORAGE).map(flow -> facts.routes().of(flow, placement))
+        return running(Flow.Purpose.STORAGE).map(flow -> Routes.of(facts).of(flow, placement))
                 .flatMap(route -> route.paths().stream().filter(path -> path.from().network().equals(path.to().network()))
                         .flatMap(path -> path.from().attachment().stream()).flatMap(own -> own.ports().stream())
-                        .filter(port -> route.isOpen(facts.faultTree().outage(List.of(port)))))
+                        .filter(port -> route.isOpen(FaultTree.of(facts).outage(List.of(port)))))
                 .findFirst();
     }
 
@@ -66,6 +69,6 @@ final class PathFailures {
 
     private List<Flow> flows(String instance, String node) {
         return facts.resources().find(Assignment.resource(instance)).orElse(null) instanceof Primitive resource
-                ? facts.nodes().find(node).map(holder -> facts.flows().of(resource, holder)).orElse(List.of()) : List.of();
+                ? facts.nodes().find(node).map(holder -> Flows.of(facts).of(resource, holder)).orElse(List.of()) : List.of();
     }
 }

@@ -12,7 +12,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.quorate.analysis.LongWork;
+import org.quorate.analysis.work.LongWork;
 import org.quorate.export.picture.PdfWriter;
 import org.quorate.model.Design;
 import org.quorate.model.Element;

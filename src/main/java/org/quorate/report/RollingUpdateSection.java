@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.advice.recovery.ClusterCommands;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.model.Clone;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.maintenance.RollingUpdate;

@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.advice.recovery.ClusterCommands;
-import org.quorate.analysis.FenceAgent;
-import org.quorate.analysis.FencingMatrix;
+import org.quorate.analysis.fencing.FenceAgent;
+import org.quorate.analysis.fencing.availability.FencingMatrix;
 import org.quorate.report.AcceptanceTest.Deed;
 import org.quorate.report.AcceptanceTest.Line;
 import org.quorate.report.AcceptanceTest.Stage;
@@ -48,7 +48,7 @@ final class TestSheet {
 
     /// The devices that a node's fencing reaches only when others have failed.
     private static Optional<String> reserves(Review review) {
-        List<String> devices = review.facts().fencingMatrix().byDevice().flatMap(row -> row.possible().stream().skip(1))
+        List<String> devices = FencingMatrix.of(review.facts()).byDevice().flatMap(row -> row.possible().stream().skip(1))
                 .flatMap(way -> way.cells().stream()).map(FencingMatrix.Cell::device)
                 .filter(name -> review.facts().fencing().device(name).filter(device -> device.agent() != FenceAgent.WATCHDOG).isPresent())
                 .distinct().toList();

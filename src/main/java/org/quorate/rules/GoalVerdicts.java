@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Lazy;
+import org.quorate.analysis.work.Lazy;
 import org.quorate.model.Design;
 import org.quorate.model.FailureKind;
 import org.quorate.simulate.goal.GoalMatrix;

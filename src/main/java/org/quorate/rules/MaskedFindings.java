@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.fencing.availability.FencingMatrix;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Trait;
 import org.quorate.model.ElementId;
@@ -33,7 +34,7 @@ final class MaskedFindings {
 
     /// Rules ask how a node is fenced only if it can be fenced.
     private boolean concernsUnfencedNode(Finding later) {
-        return later.has(Trait.FENCING_METHOD) && facts.fencingMatrix().byDevice()
+        return later.has(Trait.FENCING_METHOD) && FencingMatrix.of(facts).byDevice()
                 .anyMatch(row -> !row.verdict().isPossible() && later.subjects().contains(row.node().element()));
     }
 

@@ -8,7 +8,8 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.PossibleOperations;
+import org.quorate.analysis.unknown.PossibleAttributes;
+import org.quorate.analysis.unknown.PossibleOperations;
 import org.quorate.model.ClusterPart;
 import org.quorate.model.ElementId;
 
@@ -23,7 +24,7 @@ final class PossibleValues {
     }
 
     private PossibleValues(Facts facts) {
-        variants.put(ClusterPart.NODE_ATTRIBUTES, facts.attributeVariants());
+        variants.put(ClusterPart.NODE_ATTRIBUTES, PossibleAttributes.variants(facts));
         variants.put(ClusterPart.OPERATIONS, PossibleOperations.variants(facts));
     }
 

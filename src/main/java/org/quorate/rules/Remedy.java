@@ -3,7 +3,7 @@ package org.quorate.rules;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import org.quorate.analysis.PropertyEdit;
+import org.quorate.analysis.software.PropertyEdit;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;

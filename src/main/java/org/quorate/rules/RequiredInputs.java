@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Origins;
+import org.quorate.analysis.effective.Origins;
 import org.quorate.model.ClusterPart;
 import org.quorate.text.Names;
 

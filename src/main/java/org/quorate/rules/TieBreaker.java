@@ -4,8 +4,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FailureDomain;
-import org.quorate.analysis.Outage;
+import org.quorate.analysis.domains.FailureDomain;
+import org.quorate.analysis.domains.FailureDomains;
+import org.quorate.analysis.paths.Outage;
 import org.quorate.finding.Trait;
 import org.quorate.model.Design;
 import org.quorate.model.edit.Edit;
@@ -36,19 +37,19 @@ public final class TieBreaker {
     }
 
     private static Optional<FailureDomain> fatalHalf(Facts facts, Requirements required, Edit edit) {
-        List<FailureDomain> halves = facts.failureDomains().all().stream()
+        List<FailureDomain> halves = FailureDomains.of(facts).all().stream()
                 .filter(domain -> FailureList.of(facts).kind(domain.element()).filter(required::mustSurvive).isPresent())
                 .filter(domain -> takesHalf(facts, domain)).toList();
         if (halves.isEmpty()) {
             return Optional.empty();
         }
         Facts tried = Facts.withoutFixes(edit.apply(Design.of(facts.topology())).topology(), Optional.empty());
-        return halves.stream().filter(domain -> !QuorumOutlook.of(tried).after(tried.failureDomains().outage(domain)).isQuorate())
+        return halves.stream().filter(domain -> !QuorumOutlook.of(tried).after(FailureDomains.of(tried).outage(domain)).isQuorate())
                 .findFirst();
     }
 
     private static boolean takesHalf(Facts facts, FailureDomain domain) {
-        Outage outage = facts.failureDomains().outage(domain);
+        Outage outage = FailureDomains.of(facts).outage(domain);
         return 2 * facts.nodes().clusterNodes().stream().filter(outage::works).count() == facts.nodes().clusterNodes().size();
     }
 }

@@ -3,7 +3,6 @@ package org.quorate.rules;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.PortSwitches;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
 import org.quorate.finding.Trait;
@@ -92,7 +91,7 @@ final class UncoveredFailures {
 
     /// No goal can name a whole network, but it represents its switches until they are drawn.
     private Optional<FailureKind> kind(Element hardware) {
-        if (hardware instanceof Network && PortSwitches.carriers(facts, hardware.id()).isEmpty()) {
+        if (hardware instanceof Network && facts.portSwitches().carriers(hardware.id()).isEmpty()) {
             return Optional.of(FailureKind.NETWORK);
         }
         return FailureList.of(facts).kind(hardware.id());

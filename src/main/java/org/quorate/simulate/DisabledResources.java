@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Lazy;
+import org.quorate.analysis.work.Lazy;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 import org.quorate.simulate.schedule.Reason;

@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.quorate.analysis.Observed;
+import org.quorate.analysis.effective.Observed;
 import org.quorate.cib.XmlElement;
 import org.quorate.simulate.schedule.Assignment;
 import org.quorate.simulate.schedule.FailedOperation;

@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.advice.cure.Candidate;
+import org.quorate.analysis.paths.Links;
 import org.quorate.designfile.DesignText;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
@@ -44,7 +45,7 @@ class ChangedDesignTest {
         ChangedDesign changed = ChangedDesign.of(DesignCheck.of(Advise.CHECKER, design))
                 .with(new ChangedDesign.Change(_ -> List.of(candidate), false, List.of(candidate))).orElseThrow();
 
-        assertThat(changed.facts().links().network(1)).contains(port.network());
+        assertThat(Links.of(changed.facts()).network(1)).contains(port.network());
         assertThat(changed.edit().apply(design).topology().cluster().corosync().links()).hasSize(2);
         assertThat(changed.edit().assumed()).containsExactly(new Assumed("Corosync link 1", "ring1"));
     }

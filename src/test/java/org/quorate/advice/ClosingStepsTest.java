@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.quorate.advice.cure.DraftCase;
+import org.quorate.analysis.capacity.Capacity;
 import org.quorate.finding.Finding;
 import org.quorate.model.Design;
 import org.quorate.model.Host;
@@ -52,7 +53,7 @@ class ClosingStepsTest {
         Design draft = DraftCase.read("full-hosts-without-fencing");
         Plan plan = Advise.goals(draft);
 
-        assertThat(finished(plan).facts().capacity().isByUtilization()).isTrue();
+        assertThat(Capacity.of(finished(plan).facts()).isByUtilization()).isTrue();
         assertThat(plan.edit().orElseThrow().apply(draft).info().outside()).noneMatch(task -> task.startsWith("Risk:"));
         assertThat(plan.remarks()).anyMatch(line -> line.startsWith("Unsafe without the later steps: "));
         Plan half = new Plan(plan.advice().stream().takeWhile(step -> step.weakness().errors().isEmpty()).toList(), true);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.paths.Members;
 import org.quorate.designfile.DesignText;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
@@ -30,7 +31,7 @@ class HostedQnetdAdviceTest {
 
         Design cured = Advise.first(design).edit().apply(design);
 
-        assertThat(Facts.of(cured.topology()).members().runsOwnQnetd()).isFalse();
+        assertThat(Members.of(Facts.of(cured.topology())).runsOwnQnetd()).isFalse();
         assertThat(Play.on(cured).then("fail:n1").isQuorate()).isTrue();
     }
 }

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.quorate.analysis.Capacity;
+import org.quorate.analysis.capacity.Capacity;
 import org.quorate.cli.GoalCases;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.quorate.ProofSize;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.paths.Endpoints;
 import org.quorate.designfile.DesignText;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
@@ -49,7 +50,7 @@ class RepairLawTest {
     /// the design has no such host any more. That changes hardware, and the plan has to buy one.
     private static boolean removesQnetdHost(Slip slip) {
         Facts facts = read(slip).map(design -> Facts.of(design.topology())).orElse(null);
-        return facts != null && facts.topology().quorumDevice().flatMap(facts.endpoints()::place).flatMap(facts.nodes()::on).isPresent();
+        return facts != null && facts.topology().quorumDevice().flatMap(Endpoints.of(facts)::place).flatMap(facts.nodes()::on).isPresent();
     }
 
     private static void verify(List<Slip> slips) {

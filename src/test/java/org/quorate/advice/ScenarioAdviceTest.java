@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.Designs;
 import org.quorate.FixedDesigns;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.model.Components;
 import org.quorate.model.Design;
 import org.quorate.model.Host;

@@ -19,8 +19,9 @@ import net.jqwik.api.ShrinkingMode;
 import net.jqwik.api.Tag;
 import org.quorate.ProofSize;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.fencing.availability.FencingMatrix;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.designfile.DesignText;
 import org.quorate.designfile.yaml.Comments;
 import org.quorate.finding.Finding;
@@ -144,7 +145,7 @@ class SuggestionLawTest {
     private static Set<ElementId> neverFenceable(Design design, List<Finding> errors, List<Finding> errorsAfter) {
         Set<String> removed = new HashSet<>(keys(errors));
         removed.removeAll(keys(errorsAfter));
-        return Facts.of(design.topology()).fencingMatrix().rows().stream().filter(row -> !row.verdict().isPossible())
+        return FencingMatrix.of(Facts.of(design.topology())).rows().stream().filter(row -> !row.verdict().isPossible())
                 .map(row -> row.node().element()).filter(node -> errors.stream().anyMatch(error -> removed.contains(error.rule() + " " + node)))
                 .collect(Collectors.toSet());
     }

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.quorate.analysis.PacemakerVersion;
+import org.quorate.analysis.software.PacemakerVersion;
 import org.quorate.model.AgentName;
 
 class AgentCatalogueTest {

@@ -25,8 +25,9 @@ class AgentNamesTest {
                     "app/panel/inspector/form/RuleForms", "advice/cure/NewDrbdResource");
 
     /// Checks and commands that each apply to a single agent.
-    private static final Set<String> SINGLE_AGENT = Set.of("analysis/AgentDemand", "analysis/RequiredResources", "report/ServiceFailure",
-            "rules/fencing/devices/Fen59DevicesAnswer", "analysis/Actions", "rules/resources/Res39LocksOutliveFailover",
+    private static final Set<String> SINGLE_AGENT = Set.of("analysis/agents/AgentDemand", "analysis/agents/RequiredResources",
+            "report/ServiceFailure",
+            "rules/fencing/devices/Fen59DevicesAnswer", "analysis/resources/Actions", "rules/resources/Res39LocksOutliveFailover",
             "rules/resources/Res62SapRecovers", "importing/crmsh/ResourceWords");
 
     /// Agent names that are also ordinary words, daemons, node types or container engines.

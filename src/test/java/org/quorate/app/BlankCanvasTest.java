@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.MachineRole;
+import org.quorate.analysis.nodes.MachineRole;
 import org.quorate.app.panel.palette.PaletteMouse;
 import org.quorate.app.view.canvas.CanvasView;
 import org.quorate.compose.addresses.Numbering;

@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.quorate.analysis.FenceAgent;
+import org.quorate.analysis.fencing.FenceAgent;
 import org.quorate.app.action.Command;
 import org.quorate.designfile.DesignText;
 import org.quorate.finding.UnusableFileException;

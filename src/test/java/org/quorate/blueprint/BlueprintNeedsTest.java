@@ -6,7 +6,7 @@ import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.ListeningPorts;
+import org.quorate.analysis.firewall.ListeningPorts;
 import org.quorate.cli.Answer;
 import org.quorate.export.DeploymentStages;
 import org.quorate.model.Design;

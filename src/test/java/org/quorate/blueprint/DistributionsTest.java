@@ -13,6 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.Versioned;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.paths.Links;
 import org.quorate.corosync.PcsDefaults;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportResult;
@@ -110,7 +111,7 @@ class DistributionsTest {
     void corosync2GetsUdpuAndRingNumbersByDefault() {
         Design design = with(create("nfs-drbd", "sles-15"), Corosync.DEFAULT.withLinks(List.of(
                 new Corosync.Link(0, Optional.empty(), Map.of()), new Corosync.Link(1, Optional.empty(), Map.of("mcastport", "5409")))));
-        assertThat(Facts.of(design.topology()).links().transport()).isEqualTo("udpu");
+        assertThat(Links.of(Facts.of(design.topology())).transport()).isEqualTo("udpu");
         assertThat(conf(design)).contains("transport: udpu", "ringnumber: 1").doesNotContain("linknumber");
         assertThat(CorosyncValues.of(conf(design))).containsEntry("totem interface 1 mcastport", "5409");
     }

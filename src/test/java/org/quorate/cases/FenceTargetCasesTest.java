@@ -8,7 +8,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.Listings;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Verdict;
+import org.quorate.analysis.fencing.availability.FencingMatrix;
+import org.quorate.analysis.fencing.availability.Verdict;
 import org.quorate.cli.CheckAnswer;
 import org.quorate.cli.SimulateAnswer;
 import org.quorate.finding.Fix;
@@ -112,6 +113,6 @@ class FenceTargetCasesTest {
     }
 
     private static Verdict verdict(Design design, String node) {
-        return Facts.of(design.topology()).fencingMatrix().row(node).orElseThrow().verdict();
+        return FencingMatrix.of(Facts.of(design.topology())).row(node).orElseThrow().verdict();
     }
 }

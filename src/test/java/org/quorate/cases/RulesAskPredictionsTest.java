@@ -12,6 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.Designs;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.fencing.availability.FencingMatrix;
 import org.quorate.cli.CheckAnswer;
 import org.quorate.rules.RuleVerdict;
 
@@ -40,7 +41,7 @@ class RulesAskPredictionsTest {
     void aDeviceWithoutAnAddressCannotFence() {
         Facts facts = Designs.cluster().nodes(2).fence("bmc", "fence_ipmilan", "node1").facts();
 
-        assertThat(facts.fencingMatrix().row("node1").orElseThrow().verdict().isPossible()).isFalse();
+        assertThat(FencingMatrix.of(facts).row("node1").orElseThrow().verdict().isPossible()).isFalse();
     }
 
     @ParameterizedTest
@@ -49,7 +50,7 @@ class RulesAskPredictionsTest {
         Facts facts = Designs.cluster().nodes(3).fenceEach().sbd().property("stonith-watchdog-timeout", "70s")
                 .property("dc-version", version).level("node1", 1, "fence-node1").level("node1", 2, "watchdog").facts();
 
-        assertThat(facts.fencingMatrix().byDevice().findFirst().orElseThrow().isDegraded()).isEqualTo(timesOut);
+        assertThat(FencingMatrix.of(facts).byDevice().findFirst().orElseThrow().isDegraded()).isEqualTo(timesOut);
     }
 
     @Test

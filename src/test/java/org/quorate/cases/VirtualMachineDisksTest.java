@@ -13,7 +13,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Prerequisite;
+import org.quorate.analysis.agents.Prerequisite;
 import org.quorate.designfile.DesignText;
 import org.quorate.designfile.yaml.Comments;
 import org.quorate.export.change.Differences;

@@ -11,7 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.quorate.analysis.LongWork;
+import org.quorate.analysis.work.LongWork;
 import org.quorate.cli.output.Streams;
 import picocli.CommandLine;
 

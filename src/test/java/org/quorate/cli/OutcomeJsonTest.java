@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.quorate.analysis.Verdict;
+import org.quorate.analysis.fencing.availability.Verdict;
 import org.quorate.simulate.quorum.Reason;
 import org.quorate.text.Identifiers;
 

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.paths.MissingSiteLinks;
+import org.quorate.analysis.cabling.MissingSiteLinks;
 import org.quorate.model.Site;
 
 /// Tests the verdicts and questions about links, uplinks and direct cables.

@@ -14,6 +14,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.Designs;
 import org.quorate.Versioned;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.fencing.availability.FenceAvailability;
+import org.quorate.analysis.fencing.availability.FenceDelays;
 import org.quorate.designfile.DesignFile;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportResult;
@@ -51,7 +53,7 @@ class VersionCasesTest {
         assertThat(fixed.topology().fenceDevices()).allMatch(device -> device.parameter("pcmk_delay_max").isPresent());
 
         Design perNode = findings(Versioned.to("2.1.2", design), "FEN-28").getFirst().fixes().getFirst().edit().apply(design);
-        assertThat(Facts.of(perNode.topology()).fenceDelays().isRace()).isTrue();
+        assertThat(FenceDelays.of(Facts.of(perNode.topology())).isRace()).isTrue();
         for (String format : List.of("pcs", "cib", "crmsh", "ansible")) {
             ExportResult result = Exporters.named(format).orElseThrow().export(perNode, ExportOptions.DEFAULT.withStyle("plain"));
             assertThat(result.text().lines().filter(line -> !line.startsWith("#"))).noneMatch(line -> line.contains("node1:10s"));
@@ -67,7 +69,8 @@ class VersionCasesTest {
         Facts facts = Facts.of(design.topology());
 
         assertThat(findings(design, "FEN-12")).extracting(Finding::severity).containsExactly(severity);
-        assertThat(facts.nodes().clusterNodes()).map(facts.fenceAvailability()::canFence).containsExactly(severity != Severity.ERROR, true);
+        assertThat(facts.nodes().clusterNodes()).map(FenceAvailability.of(facts)::canFence).containsExactly(severity != Severity.ERROR,
+                true);
         assertThat(Exporters.named("hosts").orElseThrow().export(design, ExportOptions.DEFAULT).text().contains("Shop 1"))
                 .as("the host script queries the VM").isEqualTo(severity != Severity.ERROR);
     }

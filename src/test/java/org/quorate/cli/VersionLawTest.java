@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.RandomShop;
 import org.quorate.Versioned;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.designfile.DesignText;
 import org.quorate.designfile.yaml.Comments;
 import org.quorate.export.ExportOptions;

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.quorate.analysis.CabledDesigns;
+import org.quorate.analysis.paths.CabledDesigns;
 import org.quorate.export.change.Differences;
 import org.quorate.finding.Severity;
 import org.quorate.model.Design;

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.quorate.FixedDesigns;
 import org.quorate.RandomShop;
-import org.quorate.analysis.CabledDesigns;
+import org.quorate.analysis.paths.CabledDesigns;
 import org.quorate.designfile.DesignFile;
 import org.quorate.drawing.scene.LegibilityTest;
 import org.quorate.drawing.scene.Link;

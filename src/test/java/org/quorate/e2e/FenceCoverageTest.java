@@ -17,8 +17,9 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.Designs;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceDevice;
-import org.quorate.analysis.FencingMatrix;
+import org.quorate.analysis.fencing.FenceDevice;
+import org.quorate.analysis.fencing.availability.FencePaths;
+import org.quorate.analysis.fencing.availability.FencingMatrix;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.cib.CibExporter;
 import org.quorate.model.Design;
@@ -90,7 +91,7 @@ class FenceCoverageTest {
         assertThat(alike(design, "pine3")).containsExactly("by-both", "in-capitals");
         assertThat(alike(design, "pine4")).isEmpty();
         FencingMatrix.ByDevice levels =
-                Facts.of(design.topology()).fencingMatrix().byDevice().filter(row -> row.node().name().equals("pine3"))
+                FencingMatrix.of(Facts.of(design.topology())).byDevice().filter(row -> row.node().name().equals("pine3"))
                         .findFirst().orElseThrow();
         assertThat(levels.possible()).extracting(way -> way.cells().getFirst().device()).containsExactly("by-both");
     }
@@ -134,7 +135,7 @@ class FenceCoverageTest {
 
     /// @return empty: only the device knows
     private static Optional<Boolean> covers(Facts facts, FenceDevice device, String target) {
-        if (!device.enabled() || facts.fencePaths().executors(device).isEmpty()) {
+        if (!device.enabled() || FencePaths.of(facts).executors(device).isEmpty()) {
             return Optional.of(false);
         }
         return switch (device.reach(target)) {

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.quorate.analysis.RecordedReplicas;
+import org.quorate.analysis.replicas.RecordedReplicas;
 import org.quorate.cli.Answer;
 import org.quorate.designfile.DesignText;
 import org.quorate.designfile.yaml.Comments;

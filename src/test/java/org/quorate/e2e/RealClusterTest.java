@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.quorate.Designs;
 import org.quorate.RealTool.Outcome;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.hardware.Part;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.pcs.PcsExporter;
 import org.quorate.finding.UnusableFileException;

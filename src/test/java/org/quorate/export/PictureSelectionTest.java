@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.quorate.analysis.CabledDesigns;
+import org.quorate.analysis.paths.CabledDesigns;
 import org.quorate.drawing.Drawing;
 import org.quorate.drawing.scene.LinkSet;
 import org.quorate.drawing.scene.Scene;

@@ -12,7 +12,7 @@ import org.quorate.CorpusDesigns;
 import org.quorate.Designs;
 import org.quorate.advice.Advise;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceDevice;
+import org.quorate.analysis.fencing.FenceDevice;
 import org.quorate.compose.copying.Copying;
 import org.quorate.compose.drop.PaletteDrop;
 import org.quorate.compose.drop.PaletteItem;

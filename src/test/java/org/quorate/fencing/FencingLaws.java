@@ -10,9 +10,9 @@ import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceAgent;
-import org.quorate.analysis.FencingMatrix;
-import org.quorate.analysis.Verdict;
+import org.quorate.analysis.fencing.FenceAgent;
+import org.quorate.analysis.fencing.availability.FencingMatrix;
+import org.quorate.analysis.fencing.availability.Verdict;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
 import org.quorate.model.Design;
@@ -63,7 +63,7 @@ final class FencingLaws {
 
     private List<String> lostMethods(Facts after) {
         List<String> faults = new ArrayList<>();
-        before.fencingMatrix().byDevice().forEach(row -> after.fencingMatrix().byDevice()
+        FencingMatrix.of(before).byDevice().forEach(row -> FencingMatrix.of(after).byDevice()
                 .filter(now -> now.node().element().equals(row.node().element())).forEach(now -> {
                     List<List<String>> kept = methods(now);
                     methods(row).stream().filter(method -> kept.stream().noneMatch(each -> each.containsAll(method)))
@@ -87,7 +87,7 @@ final class FencingLaws {
     /// A fix may change a level that its finding names. A fix or suggestion may repair a level that cannot work. A watchdog level may
     /// get a higher index, and so may the levels behind a new kdump level.
     private List<String> changedLevels(OfferedChange change, Facts after) {
-        Set<FencingLevel> failing = before.fencingMatrix().byDevice().flatMap(row -> row.ways().stream())
+        Set<FencingLevel> failing = FencingMatrix.of(before).byDevice().flatMap(row -> row.ways().stream())
                 .filter(way -> !way.verdict().isPossible()).flatMap(way -> way.level().stream()).collect(Collectors.toSet());
         return before.topology().all(FencingLevel.class)
                 .filter(level -> !change.subjects().contains(level.id()) && (change.subjects().isEmpty() || !failing.contains(level)))

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.paths.Links;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
 import org.quorate.importing.source.Source;
@@ -111,7 +112,7 @@ class HardwareTest {
         assertThat(design.topology().all(Network.class)).extracting(network -> network.subnet().orElseThrow(), Network::bonded)
                 .containsExactly(tuple("192.0.2.0/24", true), tuple("2001:db8::/64", false));
         assertThat(host(design).ports()).extracting(port -> port.address().orElseThrow()).containsExactly("192.0.2.11", "2001:db8::11");
-        assertThat(Facts.of(design.topology()).links().network(0)).contains(ElementId.of("ring0"));
+        assertThat(Links.of(Facts.of(design.topology())).network(0)).contains(ElementId.of("ring0"));
         assertThat(warnings()).isEqualTo(before);
     }
 

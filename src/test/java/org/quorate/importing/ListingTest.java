@@ -22,7 +22,7 @@ import org.quorate.Designs;
 import org.quorate.RandomShop;
 import org.quorate.RealTool;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Gap;
+import org.quorate.analysis.unknown.Gap;
 import org.quorate.cib.XmlElement;
 import org.quorate.cib.XmlText;
 import org.quorate.designfile.DesignFile;
@@ -360,7 +360,7 @@ class ListingTest {
         Facts facts = Facts.of(imported.design().topology());
         assertThat(facts.votes().expected()).isEqualTo(3);
         assertThat(facts.topology().cluster().corosync().quorum()).containsEntry("wait_for_all", "1");
-        assertThat(facts.gaps()).extracting(Gap::option).containsExactly("token");
+        assertThat(Gap.of(facts)).extracting(Gap::option).containsExactly("token");
     }
 
     @Test

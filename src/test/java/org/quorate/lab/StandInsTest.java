@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.Designs;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.OperationTimes;
+import org.quorate.analysis.operations.OperationTimes;
 import org.quorate.model.Primitive;
 import org.quorate.model.TypicalTimes;
 import org.quorate.simulate.whatif.WhatIf;

@@ -13,9 +13,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FailureDomain;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.domains.FailureDomain;
+import org.quorate.analysis.domains.FailureDomains;
+import org.quorate.analysis.fencing.availability.FencingMatrix;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.model.Clone;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
@@ -76,7 +78,7 @@ class CheckAgreesWithSimulateTest {
         }
 
         void run() {
-            facts.failureDomains().all().forEach(this::domain);
+            FailureDomains.of(facts).all().forEach(this::domain);
             facts.nodes().all().forEach(this::fencing);
             facts.resources().topLevel().forEach(this::eligibleNodes);
             agree("QUO-02", "", reports("QUO-02"), members.stream().map(this::after).anyMatch(outcome -> !hasQuorum(outcome)));
@@ -111,11 +113,11 @@ class CheckAgreesWithSimulateTest {
                 return;
             }
             boolean fails = fencingFails(after(node), node);
-            agree("fencing matrix", node.name(), !facts.fencingMatrix().row(node.name()).orElseThrow().verdict().isPossible(), fails);
+            agree("fencing matrix", node.name(), !FencingMatrix.of(facts).row(node.name()).orElseThrow().verdict().isPossible(), fails);
             if (fails && Stream.of("FEN-15", "FEN-17", "FEN-18", "FEN-49").noneMatch(this::reports)) {
                 differences.add("seed %d: no rule reports that %s cannot be fenced".formatted(seed, node.name()));
             }
-            for (FailureDomain domain : facts.failureDomains().all()) {
+            for (FailureDomain domain : FailureDomains.of(facts).all()) {
                 boolean isCovered = domain.kind() == FailureDomain.Kind.FEED
                         || (domain.kind() == FailureDomain.Kind.SWITCH && facts.fencing().levels(node.name()).size() > 1);
                 if (!fails && isCovered && fencingOf(after(domain.element()), node).findAny().isEmpty()) {

@@ -11,9 +11,10 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Lazy;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.capacity.Capacity;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.work.Lazy;
 import org.quorate.model.Clone;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
@@ -229,7 +230,7 @@ final class ConfirmationLaw {
 
     /// Without a placement strategy, the finding is about overloaded nodes.
     private boolean stopsAfterDomainLoss(Problem problem) {
-        if (!facts.capacity().isHeeded() || !facts.capacity().isByUtilization()) {
+        if (!Capacity.of(facts).isHeeded() || !Capacity.of(facts).isByUtilization()) {
             return true;
         }
         Outcome outcome = cluster().after(cluster().start(), List.of(new Event.Fail(Part.of(problem.subjects().getFirst()))));
@@ -255,7 +256,7 @@ final class ConfirmationLaw {
 
     /// Without a placement strategy, the finding is about overloaded nodes, and nothing stops.
     private boolean stopsForLackOfCapacity(Problem problem) {
-        if (!facts.capacity().isHeeded() || !facts.capacity().isByUtilization()) {
+        if (!Capacity.of(facts).isHeeded() || !Capacity.of(facts).isByUtilization()) {
             return true;
         }
         Node lost = facts.nodes().find(nodesAfter(problem, "^If").getFirst()).orElseThrow();

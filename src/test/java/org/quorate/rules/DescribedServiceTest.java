@@ -7,7 +7,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.RequiredResources;
+import org.quorate.analysis.agents.RequiredResources;
 import org.quorate.finding.Finding;
 import org.quorate.model.Design;
 import org.quorate.rules.catalogue.RuleCatalogue;

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.quorate.analysis.Lazy;
+import org.quorate.analysis.work.Lazy;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.cib.CibExporter;
 import org.quorate.model.Design;

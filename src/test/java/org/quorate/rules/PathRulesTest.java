@@ -1,7 +1,7 @@
 package org.quorate.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.quorate.analysis.CabledDesigns.design;
+import static org.quorate.analysis.paths.CabledDesigns.design;
 import static org.quorate.rules.ExpectedProblem.on;
 
 import java.util.function.Function;

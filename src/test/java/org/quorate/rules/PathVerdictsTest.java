@@ -1,7 +1,7 @@
 package org.quorate.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.quorate.analysis.CabledDesigns.design;
+import static org.quorate.analysis.paths.CabledDesigns.design;
 import static org.quorate.rules.Checked.allGoalsAre;
 import static org.quorate.rules.Checked.findings;
 
@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.hardware.Part;
 import org.quorate.model.Design;
 import org.quorate.model.VirtualMachine;
 import org.quorate.rules.catalogue.RuleCatalogue;

@@ -11,10 +11,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FencingMatrix;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Part;
-import org.quorate.analysis.Prerequisite;
+import org.quorate.analysis.agents.Prerequisite;
+import org.quorate.analysis.fencing.availability.FencingMatrix;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Fix;
 import org.quorate.finding.Severity;
@@ -76,7 +76,7 @@ final class RemedyLaw {
             facts = Facts.of(design.topology());
             checked = DesignCheck.of(CHECKER, design, facts);
             findings = checked.findings();
-            facts.fencingMatrix().rows().forEach(row -> ways.put(row.node().element(), row));
+            FencingMatrix.of(facts).rows().forEach(row -> ways.put(row.node().element(), row));
             Sweep.of(facts, WhatIf.of(facts, Engine.BUILT_IN), false).run(1, (_, _) -> {}, () -> false)
                     .failures().forEach(failure -> failures.put(failure.failed().getFirst(), failure));
             design.topology().all(Primitive.class).forEach(primitive -> ids.put(primitive.name(), primitive.id()));

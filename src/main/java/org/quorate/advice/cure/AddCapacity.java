@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import org.quorate.analysis.Capacity;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.capacity.Capacity;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Components;
 import org.quorate.model.Design;
@@ -50,10 +50,10 @@ enum AddCapacity implements Cure {
         Map<String, Integer> missing = new LinkedHashMap<>();
         Set<Node> hosts = new HashSet<>();
         loads.forEach((node, load) -> {
-            Map<String, Integer> lacking = MissingCapacity.lacking(facts.capacity(), load, node);
+            Map<String, Integer> lacking = MissingCapacity.lacking(Capacity.of(facts), load, node);
             lacking.forEach((name, amount) -> missing.merge(name, amount, Math::max));
             if (!lacking.isEmpty()) {
-                load.stream().filter(resource -> !facts.capacity().demand(resource).isEmpty())
+                load.stream().filter(resource -> !Capacity.of(facts).demand(resource).isEmpty())
                         .flatMap(resource -> facts.locations().allowed(resource).stream()).filter(each -> each.kind() == node.kind())
                         .forEach(hosts::add);
             }
@@ -62,12 +62,12 @@ enum AddCapacity implements Cure {
             return List.of();
         }
         // An earlier cure may have copied the sizes into utilization attributes.
-        boolean isBySize = !trouble.unchanged().facts().capacity().isByUtilization();
+        boolean isBySize = !Capacity.of(trouble.unchanged().facts()).isByUtilization();
         if (isBySize) {
             missing.replaceAll((_, amount) -> (amount / MEMORY_STEP + 1) * MEMORY_STEP);
         }
         List<Node> nodes = facts.nodes().all().stream().filter(hosts::contains).toList();
-        Map<String, Integer> offered = facts.capacity().offer(nodes.getFirst());
+        Map<String, Integer> offered = Capacity.of(facts).offer(nodes.getFirst());
         boolean isUpgrade = missing.entrySet().stream()
                 .allMatch(each -> (isBySize || isMemory(each.getKey(), offered)) && each.getValue() <= offered.getOrDefault(each.getKey(),
                         0));
@@ -77,15 +77,15 @@ enum AddCapacity implements Cure {
         String label = "Add %s to %s%s".formatted(amounts(missing, nodes.getFirst(), trouble), nodes.size() > 1 ? "each of " : "",
                 Ranges.of(nodes.stream().map(Node::name).toList()));
         return List.of(Candidate.of(label, Optional.of(nodes.getFirst().element()), Candidate.Effort.EQUIPMENT,
-                design -> enlarged(design, nodes, missing, facts.capacity(), isBySize)).asTotal());
+                design -> enlarged(design, nodes, missing, Capacity.of(facts), isBySize)).asTotal());
     }
 
     /// Returns what runs on each remaining node. A resource without room goes to the eligible node that lacks the least.
     private static Map<Node, List<Primitive>> loads(Trouble trouble) {
         Facts facts = trouble.facts();
         Map<Node, List<Primitive>> loads = new LinkedHashMap<>();
-        trouble.usable().filter(node -> node.isClusterNode() || (node.kind() == Node.Kind.REMOTE && facts.capacity().isByUtilization()
-                && !facts.capacity().offer(node).isEmpty())).forEach(node -> loads.put(node, new ArrayList<>()));
+        trouble.usable().filter(node -> node.isClusterNode() || (node.kind() == Node.Kind.REMOTE && Capacity.of(facts).isByUtilization()
+                && !Capacity.of(facts).offer(node).isEmpty())).forEach(node -> loads.put(node, new ArrayList<>()));
         for (Fate fate : trouble.last().fates()) {
             if (facts.resources().find(fate.resource()).orElse(null) instanceof Primitive resource) {
                 fate.to().flatMap(facts.nodes()::find).map(loads::get).ifPresent(load -> load.add(resource));
@@ -93,7 +93,7 @@ enum AddCapacity implements Cure {
         }
         for (Primitive resource : withoutRoom(trouble)) {
             loads.entrySet().stream().filter(each -> facts.locations().allows(resource, each.getKey()))
-                    .min(Comparator.comparingInt(each -> shortfall(facts.capacity(), each.getKey(), each.getValue(), resource)))
+                    .min(Comparator.comparingInt(each -> shortfall(Capacity.of(facts), each.getKey(), each.getValue(), resource)))
                     .ifPresent(each -> each.getValue().add(resource));
         }
         return loads;
@@ -114,11 +114,11 @@ enum AddCapacity implements Cure {
 
     /// Includes what earlier candidates have added.
     private static String amounts(Map<String, Integer> missing, Node node, Trouble trouble) {
-        Capacity capacity = trouble.unchanged().facts().capacity();
+        Capacity capacity = Capacity.of(trouble.unchanged().facts());
         Map<String, Integer> totals = new LinkedHashMap<>(missing);
         if (capacity.isByUtilization()) {
             Map<String, Integer> original = capacity.offer(node);
-            trouble.facts().capacity().offer(node)
+            Capacity.of(trouble.facts()).offer(node)
                     .forEach((name, amount) -> totals.merge(name, amount - original.getOrDefault(name, 0), Integer::sum));
         } else {
             totals.merge(Capacity.MEMORY, memory(trouble.facts(), node) - memory(trouble.unchanged().facts(), node), Integer::sum);

@@ -5,9 +5,9 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.quorate.advice.cure.Candidate.Effort;
-import org.quorate.analysis.FenceAgent;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.fencing.FenceAgent;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.fencing.DeviceLogin;
 import org.quorate.fencing.FenceDevices;
 import org.quorate.model.Design;
@@ -78,7 +78,8 @@ final class AddFenceDevice implements Cure {
     }
 
     private static boolean isFree(Pdu pdu, Trouble trouble) {
-        return trouble.facts().fencing().devices().stream().noneMatch(device -> trouble.facts().fencePaths().wiring().pdu(device).filter(pdu::equals).isPresent());
+        return trouble.facts().fencing().devices().stream()
+                .noneMatch(device -> trouble.facts().fenceWiring().pdu(device).filter(pdu::equals).isPresent());
     }
 
     private static Optional<Candidate> adding(String how, List<Node> nodes, UnaryOperator<Design> change) {
@@ -89,7 +90,7 @@ final class AddFenceDevice implements Cure {
     private static Design withBmcs(Design design, List<Node> nodes, Trouble trouble) {
         FencingBuilder builder = new FencingBuilder(design);
         DeviceLogin login = DeviceLogin.BMC.orAsIn(design.topology(), FenceDevices.BMC_AGENT);
-        nodes.forEach(node -> builder.addBmc(node, trouble.facts().fencePaths().wiring().controllerAddress(node), login));
+        nodes.forEach(node -> builder.addBmc(node, trouble.facts().fenceWiring().controllerAddress(node), login));
         return builder.build();
     }
 }

@@ -3,7 +3,7 @@ package org.quorate.advice.cure;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.advice.cure.Candidate.Effort;
-import org.quorate.analysis.Flow;
+import org.quorate.analysis.paths.Flow;
 import org.quorate.model.Site;
 import org.quorate.model.edit.Edit;
 

@@ -8,9 +8,9 @@ import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.advice.cure.Candidate.Effort;
-import org.quorate.analysis.Links;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.Links;
 import org.quorate.compose.cabling.NewRing;
 import org.quorate.compose.cabling.SpareRings;
 import org.quorate.compose.consequences.NewLinks;
@@ -36,7 +36,7 @@ final class AddLink implements Cure {
     }
 
     private static Stream<Candidate> links(Trouble trouble) {
-        Links links = trouble.facts().links();
+        Links links = Links.of(trouble.facts());
         OptionalInt next = SpareRings.nextLink(trouble.facts());
         if (links.count() == 0 || next.isEmpty() || !links.isKnet()) {
             return Stream.of();
@@ -91,13 +91,13 @@ final class AddLink implements Cure {
 
     /// every cluster node is on it, and no link uses it
     private static boolean isShared(Network network, Trouble trouble) {
-        Links links = trouble.facts().links();
+        Links links = Links.of(trouble.facts());
         boolean used = IntStream.range(0, links.count()).anyMatch(number -> links.network(number).equals(Optional.of(network.id())));
         return !used && trouble.facts().nodes().clusterNodes().stream().allMatch(node -> isOn(network, node, trouble));
     }
 
     private static boolean isOn(Network network, Node node, Trouble trouble) {
-        Optional<Machine> machine = trouble.facts().links().plugged(node.machine());
+        Optional<Machine> machine = Links.of(trouble.facts()).plugged(node.machine());
         List<Port> ports = machine.map(Machine::ports).orElse(List.of());
         return IntStream.range(0, ports.size()).anyMatch(i -> ports.get(i).network().equals(network.id())
                 && (!trouble.outage().works(node) || trouble.outage().works(Part.port(machine.orElseThrow().id(), i + 1))));

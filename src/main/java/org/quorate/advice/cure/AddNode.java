@@ -9,9 +9,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.quorate.analysis.Capacity;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.capacity.Capacity;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.compose.Draft;
 import org.quorate.compose.copying.PeerNode;
 import org.quorate.model.ClusterNode;
@@ -102,7 +102,7 @@ final class AddNode implements StandardDesign {
 
     /// Returns the number of nodes like a peer that the resources without capacity fill; at least one.
     private static int count(Trouble trouble, Node peer) {
-        Capacity capacity = trouble.facts().capacity();
+        Capacity capacity = Capacity.of(trouble.facts());
         List<List<Primitive>> loads = new ArrayList<>();
         for (Primitive resource : AddCapacity.withoutRoom(trouble)) {
             Predicate<List<Primitive>> fits = load -> MissingCapacity

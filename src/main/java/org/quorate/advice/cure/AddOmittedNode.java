@@ -4,7 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.MachineRole;
+import org.quorate.analysis.nodes.MachineRole;
+import org.quorate.analysis.paths.Endpoints;
 import org.quorate.compose.Draft;
 import org.quorate.compose.Offer;
 import org.quorate.compose.drop.RoleChange;
@@ -40,7 +41,7 @@ final class AddOmittedNode implements Cure {
         return facts.nodes().role(host.id()) == MachineRole.OUTSIDE
                 && facts.topology().all(VirtualMachine.class).map(VirtualMachine::host).noneMatch(id::equals)
                 && facts.topology().all(SharedStorage.class).map(SharedStorage::place).noneMatch(id::equals)
-                && facts.topology().quorumDevice().stream().flatMap(facts.endpoints()::places).noneMatch(host.id()::equals);
+                && facts.topology().quorumDevice().stream().flatMap(Endpoints.of(facts)::places).noneMatch(host.id()::equals);
     }
 
     private static Candidate adding(Host host, MachineRole role, Trouble trouble) {

@@ -6,8 +6,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.advice.cure.Candidate.Effort;
-import org.quorate.analysis.FailureDomain;
-import org.quorate.analysis.Votes;
+import org.quorate.analysis.domains.FailureDomain;
+import org.quorate.analysis.domains.FailureDomains;
+import org.quorate.analysis.votes.Votes;
 import org.quorate.compose.Fresh;
 import org.quorate.compose.drop.PaletteItem;
 import org.quorate.model.DirectCable;
@@ -122,7 +123,7 @@ final class AddQuorumDevice implements Cure {
     }
 
     private static boolean hasMembers(ElementId place, Trouble trouble) {
-        return trouble.facts().failureDomains().find(place).map(FailureDomain::machines).stream().anyMatch(machines ->
+        return FailureDomains.of(trouble.facts()).find(place).map(FailureDomain::machines).stream().anyMatch(machines ->
                 trouble.facts().nodes().clusterNodes().stream().anyMatch(node -> node.machine().filter(machines::contains).isPresent()));
     }
 }

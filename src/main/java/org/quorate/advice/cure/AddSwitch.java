@@ -9,6 +9,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.quorate.advice.cure.Candidate.Effort;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.paths.Links;
 import org.quorate.compose.cabling.NewRing;
 import org.quorate.compose.cabling.SwitchPair;
 import org.quorate.model.Design;
@@ -76,7 +77,7 @@ final class AddSwitch implements StandardDesign {
     /// they use that of Corosync, and a second link would hide from the cluster that they are cut off.
     private static boolean hasOnlyLinkToItself(SwitchLoss loss) {
         Facts facts = loss.trouble().facts();
-        if (facts.links().count() != 1 || !facts.links().isKnet() || loss.rings().size() != 1) {
+        if (Links.of(facts).count() != 1 || !Links.of(facts).isKnet() || loss.rings().size() != 1) {
             return false;
         }
         ElementId ring = loss.rings().getFirst();

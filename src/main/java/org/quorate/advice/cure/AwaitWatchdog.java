@@ -3,7 +3,7 @@ package org.quorate.advice.cure;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.advice.cure.Candidate.Effort;
-import org.quorate.analysis.WatchdogWait;
+import org.quorate.analysis.fencing.availability.WatchdogWait;
 import org.quorate.model.edit.Edit;
 
 /// Raises the fencing timeouts that end the wait for a watchdog.

@@ -3,11 +3,12 @@ package org.quorate.advice.cure;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import org.quorate.analysis.FenceDevice;
-import org.quorate.analysis.Node;
+import org.quorate.advice.cure.Candidate.Effort;
+import org.quorate.analysis.fencing.FenceDevice;
+import org.quorate.analysis.fencing.availability.FenceDelays;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.fencing.DeviceDelays;
 import org.quorate.simulate.fencing.FenceRace;
-import org.quorate.advice.cure.Candidate.Effort;
 import org.quorate.text.Names;
 
 /// Of two nodes that fence each other, who shoots at the one that matters more has to wait, so that this one survives.
@@ -17,7 +18,7 @@ final class DelayFencing implements Cure {
 
     @Override
     public List<Candidate> against(Trouble trouble) {
-        if (!trouble.facts().fenceDelays().isRace()) {
+        if (!FenceDelays.of(trouble.facts()).isRace()) {
             return List.of();
         }
         FenceRace race = new FenceRace(trouble.facts());

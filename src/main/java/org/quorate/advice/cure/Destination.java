@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.quorate.analysis.paths.Endpoints;
 import org.quorate.compose.drop.PaletteItem;
 import org.quorate.model.ElementId;
 import org.quorate.model.PhysicalElement;
@@ -41,7 +42,7 @@ record Destination(ElementId place, Optional<ElementId> site, List<PhysicalEleme
 
     /// Returns a site besides some others, preferably that of the quorum device. It is new if the design has none.
     static Destination thirdSite(Collection<ElementId> others, Trouble trouble) {
-        Optional<ElementId> ofQnetd = trouble.topology().quorumDevice().flatMap(trouble.facts().endpoints()::place)
+        Optional<ElementId> ofQnetd = trouble.topology().quorumDevice().flatMap(Endpoints.of(trouble.facts())::place)
                 .flatMap(PlaceTree.of(trouble.topology())::site);
         return Stream.concat(ofQnetd.stream(), trouble.topology().all(Site.class).map(Site::id)).filter(site -> !others.contains(site))
                 .findFirst().map(site -> existing(site, trouble)).orElseGet(() -> newSite(false, trouble));

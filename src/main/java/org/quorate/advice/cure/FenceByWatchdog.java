@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.advice.cure.Candidate.Effort;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.model.ElementId;
 import org.quorate.model.VirtualMachine;
 import org.quorate.model.edit.Edit;

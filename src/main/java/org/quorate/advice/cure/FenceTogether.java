@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.advice.cure.Candidate.Effort;
-import org.quorate.analysis.FenceAgent;
-import org.quorate.analysis.FenceDevice;
-import org.quorate.analysis.PropertyEdit;
+import org.quorate.analysis.fencing.FenceAgent;
+import org.quorate.analysis.fencing.FenceDevice;
+import org.quorate.analysis.software.PropertyEdit;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.ResourceRemedy;
 

@@ -4,10 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Flow;
-import org.quorate.analysis.Prerequisite;
-import org.quorate.analysis.SharedVolume;
-import org.quorate.analysis.StorageUse;
+import org.quorate.analysis.agents.Prerequisite;
+import org.quorate.analysis.hardware.SharedVolume;
+import org.quorate.analysis.paths.Flow;
+import org.quorate.analysis.paths.Flows;
+import org.quorate.analysis.paths.StorageUse;
 import org.quorate.analysis.storage.UnknownData;
 import org.quorate.model.Element;
 import org.quorate.model.PlaceTree;
@@ -66,7 +67,7 @@ final class LocalData {
     }
 
     private void addUses(Primitive user) {
-        List<Flow> flows = facts.flows().places(user).stream().limit(1).flatMap(node -> facts.flows().of(user, node).stream())
+        List<Flow> flows = Flows.of(facts).places(user).stream().limit(1).flatMap(node -> Flows.of(facts).of(user, node).stream())
                 .filter(flow -> flow.purpose() == Flow.Purpose.STORAGE && flow.destinations().size() == 1).toList();
         for (Flow flow : flows) {
             flow.destinations().getFirst().needs().stream().findFirst()

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.advice.cure.Candidate.Effort;
-import org.quorate.analysis.Flow;
+import org.quorate.analysis.paths.Flow;
 import org.quorate.model.ElementId;
 import org.quorate.model.PlaceTree;
 import org.quorate.model.SharedStorage;

@@ -9,10 +9,11 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.quorate.agents.Asset;
-import org.quorate.analysis.Actions;
-import org.quorate.analysis.Durations;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Flow;
+import org.quorate.analysis.paths.Endpoints;
+import org.quorate.analysis.paths.Flow;
+import org.quorate.analysis.resources.Actions;
+import org.quorate.analysis.values.Durations;
 import org.quorate.model.ElementId;
 import org.quorate.model.Network;
 import org.quorate.model.NvSet;
@@ -45,7 +46,7 @@ final class MonitorPath implements Cure {
 
     private static Stream<Primitive> addresses(Facts facts, Optional<ElementId> network) {
         return facts.topology().all(Primitive.class)
-                .filter(each -> facts.agent(each).owned(Asset.ADDRESS).map(facts.endpoints()::network).anyMatch(network::equals));
+                .filter(each -> facts.agent(each).owned(Asset.ADDRESS).map(Endpoints.of(facts)::network).anyMatch(network::equals));
     }
 
     private static Optional<Candidate> together(Facts facts, List<MissingMonitor> monitors) {

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.quorate.advice.cure.Candidate.Effort;
-import org.quorate.analysis.Links;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.paths.Links;
 import org.quorate.compose.Draft;
 import org.quorate.compose.Offer;
 import org.quorate.compose.cabling.Patching;
@@ -46,7 +46,7 @@ final class MoveCable implements Cure {
         List<Part> moved = new ArrayList<>();
         for (Equipment owner : trouble.facts().topology().all(Equipment.class).filter(each -> trouble.outage().works(each.id())).toList()) {
             List<Port> ports = Ports.of(owner);
-            List<Port> redundant = redundantPorts(ports, network.id(), trouble.facts().links());
+            List<Port> redundant = redundantPorts(ports, network.id(), Links.of(trouble.facts()));
             Optional<Port> last = redundant.reversed().stream().filter(port -> port.network().equals(network.id())).findFirst();
             if (redundant.size() > 1 && last.isPresent() && redundant.stream().allMatch(port -> isOn(failed, port))) {
                 moved.add(Part.port(owner.id(), ports.lastIndexOf(last.get()) + 1));

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.advice.cure.Candidate.Effort;
-import org.quorate.analysis.SharedVolume;
+import org.quorate.analysis.hardware.SharedVolume;
 import org.quorate.compose.Draft;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;

@@ -6,7 +6,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.advice.cure.Candidate.Effort;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.paths.Endpoints;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Equipment;
@@ -55,12 +56,12 @@ final class MoveDependency implements Cure {
     }
 
     private static boolean isManaged(VirtualMachine vm, Trouble trouble) {
-        return trouble.facts().endpoints().of(Part.of(vm.id())).resource().isPresent();
+        return Endpoints.of(trouble.facts()).of(Part.of(vm.id())).resource().isPresent();
     }
 
     private static long nodesOn(Equipment host, Trouble trouble) {
         return trouble.facts().nodes().all().stream()
-                .filter(node -> trouble.facts().endpoints().of(node).host().equals(Optional.of(host.id()))).count();
+                .filter(node -> Endpoints.of(trouble.facts()).of(node).host().equals(Optional.of(host.id()))).count();
     }
 
     private static Candidate toPlace(Equipment equipment, ElementId target, Trouble trouble) {

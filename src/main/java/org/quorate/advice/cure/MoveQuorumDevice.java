@@ -6,9 +6,10 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.quorate.advice.cure.Candidate.Effort;
-import org.quorate.analysis.Endpoints;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.paths.Endpoints;
+import org.quorate.analysis.paths.Members;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
@@ -30,8 +31,8 @@ final class MoveQuorumDevice implements Cure {
     public List<Candidate> against(Trouble trouble) {
         return trouble.topology().quorumDevice().stream()
                 .filter(device -> AddQuorumDevice.fits(trouble) && !isVmOnFailedHost(trouble))
-                .filter(device -> trouble.facts().endpoints().place(device).isPresent())
-                .filter(device -> !trouble.outage().works(device.id()) || trouble.facts().members().runsOwnQnetd())
+                .filter(device -> Endpoints.of(trouble.facts()).place(device).isPresent())
+                .filter(device -> !trouble.outage().works(device.id()) || Members.of(trouble.facts()).runsOwnQnetd())
                 .filter(device -> !trouble.outage().failed().contains(Part.of(device.id())))
                 .flatMap(device -> moves(device, trouble).stream()
                         .map(edit -> new Candidate(edit, Optional.of(device.id()), Effort.MACHINE)))
@@ -42,8 +43,8 @@ final class MoveQuorumDevice implements Cure {
     private static boolean isVmOnFailedHost(Trouble trouble) {
         Facts facts = trouble.facts();
         Optional<ElementId> host = facts.topology().quorumDevice()
-                .flatMap(device -> facts.topology().find(facts.endpoints().place(device), VirtualMachine.class))
-                .filter(vm -> facts.nodes().on(vm.id()).isEmpty() && !facts.endpoints().isManagedVm(Part.of(vm.id())))
+                .flatMap(device -> facts.topology().find(Endpoints.of(facts).place(device), VirtualMachine.class))
+                .filter(vm -> facts.nodes().on(vm.id()).isEmpty() && !Endpoints.of(facts).isManagedVm(Part.of(vm.id())))
                 .flatMap(VirtualMachine::host);
         return host.map(Part::of).filter(trouble.outage().failed()::contains).isPresent();
     }
@@ -66,8 +67,8 @@ final class MoveQuorumDevice implements Cure {
 
     /// The host of any cluster node stands for that of a managed VM or floating IP address.
     private static Optional<ElementId> presentHost(QuorumDevice device, Facts facts) {
-        Endpoints endpoints = facts.endpoints();
-        if (facts.members().runsOwnQnetd()) {
+        Endpoints endpoints = Endpoints.of(facts);
+        if (Members.of(facts).runsOwnQnetd()) {
             return facts.nodes().clusterNodes().stream().flatMap(node -> endpoints.of(node).host().stream()).findFirst();
         }
         return endpoints.place(device).flatMap(place -> endpoints.of(Part.of(place)).host());
@@ -80,7 +81,7 @@ final class MoveQuorumDevice implements Cure {
     /// The address stays with its machine, so either that machine moves or the device gets another address.
     static Edit moving(QuorumDevice device, Destination target, Trouble trouble) {
         Optional<ElementId> place = Optional.of(target.place());
-        return switch (trouble.facts().endpoints().place(device).flatMap(trouble.topology()::find).orElse(null)) {
+        return switch (Endpoints.of(trouble.facts()).place(device).flatMap(trouble.topology()::find).orElse(null)) {
             case Host host when isDrawn(target, trouble) && isMovable(host, trouble) ->
                     changing("Move the qnetd host %s to %s".formatted(host.name(), target.phrase()), List.of(), device,
                             each -> each.withPlace(each.place().map(_ -> host.id())))

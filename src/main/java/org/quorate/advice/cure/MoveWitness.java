@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.quorate.analysis.SharedVolume;
+import org.quorate.analysis.hardware.SharedVolume;
 import org.quorate.model.ElementId;
 import org.quorate.model.PlaceTree;
 import org.quorate.model.SharedStorage;

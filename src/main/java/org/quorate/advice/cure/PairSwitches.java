@@ -3,7 +3,7 @@ package org.quorate.advice.cure;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.advice.cure.Candidate.Effort;
-import org.quorate.analysis.paths.LoneUplink;
+import org.quorate.analysis.cabling.LoneUplink;
 import org.quorate.compose.cabling.Uplinks;
 import org.quorate.model.edit.Edit;
 

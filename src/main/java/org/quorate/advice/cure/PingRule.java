@@ -8,11 +8,13 @@ import java.util.stream.IntStream;
 import org.quorate.address.IpAddress;
 import org.quorate.address.Subnet;
 import org.quorate.agents.AgentTrait;
-import org.quorate.analysis.Attachment;
-import org.quorate.analysis.Endpoint;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Flow;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.Attachment;
+import org.quorate.analysis.paths.Endpoint;
+import org.quorate.analysis.paths.Endpoints;
+import org.quorate.analysis.paths.Flow;
+import org.quorate.analysis.paths.Flows;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.Network;
@@ -40,7 +42,7 @@ record PingRule(Facts facts, MissingMonitor missing) {
     private Optional<String> existingAttribute(Network network) {
         Node node = facts.nodes().all().getFirst();
         return facts.primitives(AgentTrait.PING).filter(ping -> facts.resources().cloneOf(ping.name()).isPresent())
-                .filter(ping -> facts.flows().of(ping, node).stream().map(flow -> networkOf(flow.destinations().getFirst())).distinct()
+                .filter(ping -> Flows.of(facts).of(ping, node).stream().map(flow -> networkOf(flow.destinations().getFirst())).distinct()
                         .toList()
                         .equals(List.of(Optional.of(network.id()))))
                 .flatMap(ping -> facts.agent(ping).attributes().keySet().stream()).findFirst();
@@ -59,7 +61,7 @@ record PingRule(Facts facts, MissingMonitor missing) {
         }
         return network.subnet().flatMap(Subnet::parse).stream()
                 .flatMap(subnet -> IntStream.rangeClosed(1, TRIED_ADDRESSES).mapToObj(subnet::host).flatMap(Optional::stream))
-                .map(IpAddress::toString).filter(address -> facts.endpoints().addressBook().owners(address).isEmpty()).findFirst()
+                .map(IpAddress::toString).filter(address -> Endpoints.of(facts).addressBook().owners(address).isEmpty()).findFirst()
                 .map(address -> pinging(network, address, List.of(new Assumed("ping target", address))));
     }
 

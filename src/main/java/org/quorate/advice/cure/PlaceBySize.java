@@ -3,8 +3,8 @@ package org.quorate.advice.cure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.quorate.analysis.Capacity;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.capacity.Capacity;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Components;
 import org.quorate.model.Element;
@@ -29,7 +29,7 @@ final class PlaceBySize implements Cure {
 
     /// Whether more capacity would help only by chance, because Pacemaker chooses among several nodes without regard to it.
     static boolean mustComeFirst(Trouble trouble) {
-        return isPossible(trouble.facts().capacity()) && trouble.usable().filter(Node::isClusterNode).count() > 1;
+        return isPossible(Capacity.of(trouble.facts())) && trouble.usable().filter(Node::isClusterNode).count() > 1;
     }
 
     private static boolean isPossible(Capacity capacity) {
@@ -38,7 +38,7 @@ final class PlaceBySize implements Cure {
 
     @Override
     public List<Candidate> against(Trouble trouble) {
-        Capacity capacity = trouble.facts().capacity();
+        Capacity capacity = Capacity.of(trouble.facts());
         if (!isPossible(capacity)) {
             return List.of();
         }

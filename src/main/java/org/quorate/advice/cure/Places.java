@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.quorate.analysis.paths.Endpoints;
 import org.quorate.model.ElementId;
 import org.quorate.model.Equipment;
 import org.quorate.model.Host;
@@ -70,7 +71,7 @@ record Places(Trouble trouble) {
         if (isSameSite(one, other)) {
             return Optional.empty();
         }
-        Optional<ElementId> ofQnetd = site(trouble.topology().quorumDevice().flatMap(trouble.facts().endpoints()::place));
+        Optional<ElementId> ofQnetd = site(trouble.topology().quorumDevice().flatMap(Endpoints.of(trouble.facts())::place));
         return Stream.concat(ofQnetd.stream(), trouble.topology().all(Site.class).map(Site::id))
                 .filter(site -> !isSameSite(Optional.of(site), one) && !isSameSite(Optional.of(site), other))
                 .filter(trouble.outage()::works).findFirst();

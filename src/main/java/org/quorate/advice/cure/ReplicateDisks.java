@@ -5,7 +5,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.Flows;
 import org.quorate.compose.Draft;
 import org.quorate.model.Primitive;
 import org.quorate.model.edit.Edit;
@@ -76,7 +77,7 @@ final class ReplicateDisks implements StandardDesign {
             }
             nodes.add(holder.get());
             for (Primitive user : volume.users()) {
-                facts.flows().places(user).stream().filter(ReplicateDisks::hasOwnDisks).forEach(nodes::add);
+                Flows.of(facts).places(user).stream().filter(ReplicateDisks::hasOwnDisks).forEach(nodes::add);
             }
         }
         return Optional.of(nodes.stream().distinct().toList())

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.quorate.agents.Verb;
-import org.quorate.analysis.ReplicaSet;
+import org.quorate.analysis.replicas.ReplicaSet;
 import org.quorate.model.Clone;
 import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;

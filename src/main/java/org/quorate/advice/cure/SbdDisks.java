@@ -6,7 +6,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.Endpoints;
 import org.quorate.compose.fencing.SbdDiskFencing;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
@@ -102,7 +103,7 @@ final class SbdDisks {
 
     /// A VM reaches storage through its host.
     private Optional<Host> host(Node node) {
-        return edits.topology().find(trouble.facts().endpoints().of(node).host(), Host.class);
+        return edits.topology().find(Endpoints.of(trouble.facts()).of(node).host(), Host.class);
     }
 
     /// A new disk gets its own volume, because `sbd create` overwrites it.

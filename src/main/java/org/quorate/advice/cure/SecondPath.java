@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.quorate.advice.cure.Candidate.Effort;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.hardware.Part;
 import org.quorate.compose.cabling.Bonds;
 import org.quorate.compose.cabling.SwitchPair;
 import org.quorate.model.Element;

@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceAgent;
-import org.quorate.analysis.FenceDevice;
-import org.quorate.analysis.FencingMatrix;
+import org.quorate.analysis.fencing.FenceAgent;
+import org.quorate.analysis.fencing.FenceDevice;
+import org.quorate.analysis.fencing.availability.FencingMatrix;
 import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
 import org.quorate.model.Value;
@@ -49,7 +49,7 @@ final class SkipRetries implements Cure {
     private static List<FenceDevice> withFallback(Facts facts) {
         Set<String> used = new LinkedHashSet<>();
         Set<String> last = new HashSet<>();
-        facts.fencingMatrix().byDevice().map(FencingMatrix.ByDevice::possible).filter(ways -> !ways.isEmpty()).forEach(ways -> {
+        FencingMatrix.of(facts).byDevice().map(FencingMatrix.ByDevice::possible).filter(ways -> !ways.isEmpty()).forEach(ways -> {
             ways.forEach(way -> way.cells().forEach(cell -> used.add(cell.device())));
             ways.getLast().cells().forEach(cell -> last.add(cell.device()));
         });

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.advice.cure.Candidate.Effort;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.compose.drop.PaletteItem;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;

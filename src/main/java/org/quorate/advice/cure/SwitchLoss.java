@@ -6,11 +6,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.quorate.analysis.Attachment;
-import org.quorate.analysis.Flow;
-import org.quorate.analysis.Links;
-import org.quorate.analysis.NetworkPath;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.paths.Attachment;
+import org.quorate.analysis.paths.Flow;
+import org.quorate.analysis.paths.Links;
+import org.quorate.analysis.paths.NetworkPath;
 import org.quorate.compose.cabling.SpareRings;
 import org.quorate.compose.cabling.SwitchPair;
 import org.quorate.compose.consequences.NewLinks;
@@ -72,7 +72,7 @@ record SwitchLoss(Switch failed, List<ElementId> shared, List<ElementId> rings, 
 
     /// Returns the last of several Corosync links, if it carries nothing else. Its cables can move, and it then needs no bond.
     Optional<ElementId> spareRing() {
-        Links links = trouble.facts().links();
+        Links links = Links.of(trouble.facts());
         return rings.isEmpty() || links.network(0).equals(Optional.of(rings.getLast())) || links.count() < 2 ? Optional.empty()
                 : Optional.of(rings.getLast());
     }
@@ -91,7 +91,7 @@ record SwitchLoss(Switch failed, List<ElementId> shared, List<ElementId> rings, 
 
     /// Names the networks of the cut links, as the cabling dialog does. The rules see the bond of a link only through its network.
     Design withStatedLinks(Design design) {
-        Links links = trouble.facts().links();
+        Links links = Links.of(trouble.facts());
         Set<ElementId> unnamed = new LinkedHashSet<>();
         trouble.cuts().filter(cut -> cut.route().flow().purpose() == Flow.Purpose.MEMBERSHIP)
                 .forEach(cut -> unnamed.addAll(networks(cut.route().paths().stream(), failed)));

@@ -8,11 +8,12 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Fencing;
-import org.quorate.analysis.Lazy;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Outage;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.fencing.Fencing;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.FaultTree;
+import org.quorate.analysis.paths.Outage;
+import org.quorate.analysis.work.Lazy;
 import org.quorate.compose.Draft;
 import org.quorate.finding.Finding;
 import org.quorate.model.Design;
@@ -54,7 +55,7 @@ public final class Trouble {
         this.whatIf = whatIf;
         this.outcomes = outcomes;
         this.cause = cause;
-        outage = whatIf.facts().faultTree().outage(outcomes.stream().flatMap(each -> each.after().failed().stream()).distinct().toList());
+        outage = FaultTree.of(whatIf.facts()).outage(outcomes.stream().flatMap(each -> each.after().failed().stream()).distinct().toList());
     }
 
     private List<CutFlow> findCutFlows() {

@@ -6,7 +6,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.advice.cure.Candidate.Effort;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.Endpoints;
 import org.quorate.model.ElementId;
 import org.quorate.model.QuorumDevice;
 import org.quorate.model.SharedStorage;
@@ -76,7 +77,7 @@ final class TwoRooms implements StandardDesign {
             edits = new EditSequence(trouble);
             edits.apply(Edit.put("", third.added()));
             Optional<QuorumDevice> device = trouble.topology().quorumDevice();
-            Optional<ElementId> site = new Places(trouble).site(device.flatMap(trouble.facts().endpoints()::place));
+            Optional<ElementId> site = new Places(trouble).site(device.flatMap(Endpoints.of(trouble.facts())::place));
             if (needsVote && device.isEmpty() && AddQuorumDevice.fits(trouble)) {
                 add("add a quorum device", AddQuorumDevice.edit(trouble, Optional.of(third)));
             } else if (site.filter(rooms::contains).isPresent()) {

@@ -5,9 +5,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.quorate.analysis.Flow;
-import org.quorate.analysis.Remote;
-import org.quorate.analysis.addresses.PortBond;
+import org.quorate.analysis.interfaces.PortBond;
+import org.quorate.analysis.nodes.Remote;
+import org.quorate.analysis.paths.Endpoints;
+import org.quorate.analysis.paths.Flow;
 import org.quorate.compose.cabling.ConnectionPorts;
 import org.quorate.model.ElementId;
 import org.quorate.model.Machine;
@@ -44,7 +45,7 @@ final class UseRedundantAddress implements Cure {
         List<String> nodes = new ArrayList<>();
         List<String> addresses = new ArrayList<>();
         for (Remote remote : trouble.facts().remotes()) {
-            boolean isAffected = remote.writtenAddress().flatMap(trouble.facts().endpoints()::network).filter(cut::contains).isPresent();
+            boolean isAffected = remote.writtenAddress().flatMap(Endpoints.of(trouble.facts())::network).filter(cut::contains).isPresent();
             Optional<String> address = trouble.topology().find(remote.node().machine(), Machine.class).filter(_ -> isAffected)
                     .flatMap(machine -> redundantAddress(machine, network));
             if (address.isPresent()) {

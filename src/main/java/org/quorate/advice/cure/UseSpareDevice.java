@@ -3,13 +3,13 @@ package org.quorate.advice.cure;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.quorate.analysis.FenceAgent;
-import org.quorate.analysis.FenceDevice;
-import org.quorate.analysis.Fencing;
-import org.quorate.analysis.Node;
+import org.quorate.advice.cure.Candidate.Effort;
+import org.quorate.analysis.fencing.FenceAgent;
+import org.quorate.analysis.fencing.FenceDevice;
+import org.quorate.analysis.fencing.Fencing;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.model.Design;
 import org.quorate.simulate.fencing.FencingBuilder;
-import org.quorate.advice.cure.Candidate.Effort;
 import org.quorate.text.Names;
 
 /// A fence device that knows the node and stands in none of its levels, where it is never used, becomes a further level. Devices that

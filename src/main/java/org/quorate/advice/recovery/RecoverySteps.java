@@ -9,7 +9,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.quorate.advice.recovery.Interventions.Intervention;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.model.Elements;
 import org.quorate.simulate.Status;
 import org.quorate.simulate.found.FoundState;

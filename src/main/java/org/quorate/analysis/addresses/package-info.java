@@ -1,4 +1,4 @@
-/// The interfaces, addresses and host names that each node has.
+/// Reads addresses and host names, and finds the objects that have them.
 @NullMarked
 package org.quorate.analysis.addresses;
 

@@ -1,4 +1,4 @@
-/// The capacities that agents write in a running cluster.
+/// The capacity of nodes, and the utilization of virtual machines.
 @NullMarked
 package org.quorate.analysis.capacity;
 

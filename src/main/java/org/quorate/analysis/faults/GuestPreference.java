@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Preferences;
+import org.quorate.analysis.constraints.Preferences;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.Resource;
 

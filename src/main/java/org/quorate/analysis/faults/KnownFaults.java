@@ -8,11 +8,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Prerequisite;
-import org.quorate.analysis.StorageUse;
-import org.quorate.analysis.addresses.NodeInterfaces;
-import org.quorate.analysis.addresses.Presence;
+import org.quorate.analysis.agents.Prerequisite;
+import org.quorate.analysis.interfaces.NodeInterfaces;
+import org.quorate.analysis.interfaces.Presence;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.StorageUse;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 

@@ -1,4 +1,4 @@
-/// Counts the hardware of a design.
+/// The parts of the hardware and of a cloud, their power, and the switches of ports.
 @NullMarked
 package org.quorate.analysis.hardware;
 

@@ -1,7 +1,7 @@
 package org.quorate.analysis.preparation;
 
 import java.util.Locale;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.nodes.Node;
 
 /// The purpose for which a machine is prepared.
 public enum HostRole {

@@ -3,7 +3,7 @@ package org.quorate.analysis.preparation;
 import java.util.List;
 import java.util.Map;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.ListeningPorts;
+import org.quorate.analysis.firewall.ListeningPorts;
 
 /// The needs of the machines that have one role. The host script and the report's checklist both read this list.
 ///

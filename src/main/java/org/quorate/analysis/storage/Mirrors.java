@@ -6,9 +6,10 @@ import java.util.List;
 import org.quorate.agents.AgentTrait;
 import org.quorate.agents.Asset;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Flow;
-import org.quorate.analysis.SharedVolume;
-import org.quorate.analysis.StorageUse;
+import org.quorate.analysis.hardware.SharedVolume;
+import org.quorate.analysis.paths.Flow;
+import org.quorate.analysis.paths.Flows;
+import org.quorate.analysis.paths.StorageUse;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Machine;
@@ -38,9 +39,9 @@ public final class Mirrors {
             return;
         }
         for (Primitive resource : facts.topology().all(Primitive.class).toList()) {
-            facts.flows().places(resource).stream().findFirst().ifPresent(node -> add(resource, facts.flows().of(resource, node)));
+            Flows.of(facts).places(resource).stream().findFirst().ifPresent(node -> add(resource, Flows.of(facts).of(resource, node)));
         }
-        facts.topology().all(VirtualMachine.class).forEach(vm -> add(vm, facts.flows().disks(vm)));
+        facts.topology().all(VirtualMachine.class).forEach(vm -> add(vm, Flows.of(facts).disks(vm)));
     }
 
     public static Mirrors of(Facts facts) {
@@ -79,7 +80,7 @@ public final class Mirrors {
 
     /// Only a clone has an instance on each machine at the same time.
     private boolean runsOnAll(Primitive replicator, List<Machine> machines) {
-        List<ElementId> own = facts.flows().places(replicator).stream().flatMap(node -> node.machine().stream()).toList();
+        List<ElementId> own = Flows.of(facts).places(replicator).stream().flatMap(node -> node.machine().stream()).toList();
         return facts.resources().cloneOf(replicator.name()).isPresent() && machines.stream().map(Element::id).allMatch(own::contains);
     }
 

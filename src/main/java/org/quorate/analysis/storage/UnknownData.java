@@ -5,12 +5,13 @@ import java.util.List;
 import java.util.Optional;
 import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Flow;
-import org.quorate.analysis.Lazy;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Prerequisite;
-import org.quorate.analysis.SharedVolume;
-import org.quorate.analysis.StorageUse;
+import org.quorate.analysis.agents.Prerequisite;
+import org.quorate.analysis.hardware.SharedVolume;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.Flow;
+import org.quorate.analysis.paths.Flows;
+import org.quorate.analysis.paths.StorageUse;
+import org.quorate.analysis.work.Lazy;
 import org.quorate.model.Bundle;
 import org.quorate.model.Clone;
 import org.quorate.model.Numbers;
@@ -53,12 +54,13 @@ public final class UnknownData {
             case Bundle bundle -> bundle.isPromotable() || bundle.replicas() > 1;
             default -> false;
         };
-        return !hasReplicas && facts.flows().places(resource).size() > 1;
+        return !hasReplicas && Flows.of(facts).places(resource).size() > 1;
     }
 
     private boolean belongsInGuest(Primitive resource) {
         List<Node> preferred = facts.locations().preferred(facts.resources().outermost(resource));
-        return preferred.stream().anyMatch(UnknownData::isGuest) || facts.flows().places(resource).stream().allMatch(UnknownData::isGuest);
+        return preferred.stream().anyMatch(UnknownData::isGuest) || Flows.of(facts).places(resource).stream().allMatch(
+                UnknownData::isGuest);
     }
 
     private static boolean isGuest(Node node) {
@@ -74,14 +76,14 @@ public final class UnknownData {
     }
 
     private boolean namesOwnDisk(Primitive resource) {
-        List<Flow> flows = facts.flows().of(resource, facts.flows().places(resource).getFirst());
+        List<Flow> flows = Flows.of(facts).of(resource, Flows.of(facts).places(resource).getFirst());
         return StorageUse.of(facts).isOnDrbd(resource) || flows.stream().anyMatch(flow -> flow.purpose() == Flow.Purpose.STORAGE);
     }
 
     /// Whether all its nodes are VMs that have the same volume as a disk.
     private boolean nodesShareDisk(Primitive resource) {
         List<SharedVolume> common = new ArrayList<>(SharedVolume.in(facts.topology()));
-        for (Node node : facts.flows().places(resource)) {
+        for (Node node : Flows.of(facts).places(resource)) {
             List<String> disks = facts.topology().find(node.machine(), VirtualMachine.class).map(VirtualMachine::disks).orElse(List.of());
             common.removeIf(volume -> disks.stream().noneMatch(volume::holds));
         }

@@ -4,9 +4,10 @@ import java.util.List;
 import java.util.Optional;
 import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Flow;
-import org.quorate.analysis.Prerequisite;
-import org.quorate.analysis.StorageUse;
+import org.quorate.analysis.agents.Prerequisite;
+import org.quorate.analysis.paths.Flow;
+import org.quorate.analysis.paths.Flows;
+import org.quorate.analysis.paths.StorageUse;
 import org.quorate.model.Primitive;
 
 /// Finds the VMs, file systems and pools whose disks may be local to one node. Of a stack, such as a file system on a volume group,
@@ -42,7 +43,7 @@ public final class UnknownDisks {
     }
 
     private boolean needsNoLocalDisk(Primitive resource) {
-        boolean namesServer = facts.nodes().clusterNodes().stream().limit(1).flatMap(node -> facts.flows().of(resource, node).stream())
+        boolean namesServer = facts.nodes().clusterNodes().stream().limit(1).flatMap(node -> Flows.of(facts).of(resource, node).stream())
                 .anyMatch(flow -> flow.purpose() == Flow.Purpose.STORAGE);
         boolean isShare = resource.parameter("device").filter(device -> device.matches("[^/]+:/.*|//.+")).isPresent();
         return namesServer || use.isOnDrbd(resource) || isShare || isInMemory(resource);

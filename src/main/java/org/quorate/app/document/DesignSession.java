@@ -11,7 +11,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import javafx.util.Subscription;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Observed;
+import org.quorate.analysis.effective.Observed;
 import org.quorate.cib.XmlElement;
 import org.quorate.compose.consequences.Consequences;
 import org.quorate.compose.consequences.RefusedEdit;

@@ -13,7 +13,7 @@ import java.util.function.UnaryOperator;
 import javafx.beans.property.ReadOnlyDoubleProperty;
 import javafx.beans.property.ReadOnlyDoubleWrapper;
 import org.jspecify.annotations.Nullable;
-import org.quorate.analysis.LongWork;
+import org.quorate.analysis.work.LongWork;
 import org.quorate.app.task.Tasks;
 import org.quorate.designfile.FailureText;
 import org.quorate.drawing.goals.GoalOverview;

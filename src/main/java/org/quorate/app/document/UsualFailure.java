@@ -1,7 +1,7 @@
 package org.quorate.app.document;
 
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.hardware.Part;
 import org.quorate.simulate.whatif.event.Event;
 
 /// Chooses the event that the window means when an object "fails".

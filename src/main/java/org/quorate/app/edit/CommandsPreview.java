@@ -1,7 +1,7 @@
 package org.quorate.app.edit;
 
 import java.util.List;
-import org.quorate.analysis.NodeIds;
+import org.quorate.analysis.nodes.NodeIds;
 import org.quorate.export.change.Differences;
 import org.quorate.export.change.ObjectChange;
 import org.quorate.export.change.ValueChange;

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import javafx.application.Platform;
-import org.quorate.analysis.MissingFiles;
+import org.quorate.analysis.unknown.MissingFiles;
 import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
 import org.quorate.app.dialog.CommandChoice;

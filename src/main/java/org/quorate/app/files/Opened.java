@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.quorate.analysis.Observed;
+import org.quorate.analysis.effective.Observed;
 import org.quorate.designfile.DesignFile;
 import org.quorate.designfile.DesignText;
 import org.quorate.designfile.FollowingDevices;

@@ -6,7 +6,7 @@ import javafx.beans.binding.Bindings;
 import javafx.beans.binding.ObjectBinding;
 import javafx.beans.value.ObservableValue;
 import org.jspecify.annotations.Nullable;
-import org.quorate.analysis.LongWork;
+import org.quorate.analysis.work.LongWork;
 
 /// Background work of which only the newest counts: what a later start has overtaken is cancelled.
 /// Called from the JavaFX thread; results come back to it.

@@ -5,7 +5,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import javafx.beans.property.ReadOnlyDoubleProperty;
 import javafx.beans.property.ReadOnlyDoubleWrapper;
 import org.jspecify.annotations.Nullable;
-import org.quorate.analysis.LongWork;
+import org.quorate.analysis.work.LongWork;
 
 /// A piece of work under way.
 public final class RunningTask implements Progress, LongWork.Monitor {

@@ -7,7 +7,7 @@ import javafx.beans.property.ReadOnlyIntegerProperty;
 import javafx.beans.property.SimpleIntegerProperty;
 import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
-import org.quorate.analysis.LongWork;
+import org.quorate.analysis.work.LongWork;
 
 /// Runs work in the background and keeps the list of what is under way. Called from the JavaFX thread; results come back
 /// to it.

@@ -6,7 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Gap;
+import org.quorate.analysis.unknown.Gap;
 import org.quorate.finding.Finding;
 import org.quorate.model.Design;
 import org.quorate.rules.Checker;

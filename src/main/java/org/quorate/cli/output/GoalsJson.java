@@ -2,7 +2,7 @@ package org.quorate.cli.output;
 
 import java.util.List;
 import java.util.Optional;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.hardware.Part;
 import org.quorate.model.FailureKind;
 import org.quorate.simulate.goal.Assumption;
 import org.quorate.simulate.goal.GoalCell;

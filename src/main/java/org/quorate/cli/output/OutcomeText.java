@@ -8,8 +8,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.Endpoints;
 import org.quorate.model.ElementId;
 import org.quorate.simulate.goal.search.StepGoals;
 import org.quorate.simulate.schedule.Assignment;
@@ -139,7 +140,7 @@ public final class OutcomeText {
 
     private void destroyedVms(Outcome outcome) {
         List<String> names = outcome.events().stream()
-                .filter(event -> event instanceof Event.Fail(Part part) && facts.endpoints().isManagedVm(part)).map(whatIf.words()::of)
+                .filter(event -> event instanceof Event.Fail(Part part) && Endpoints.of(facts).isManagedVm(part)).map(whatIf.words()::of)
                 .toList();
         if (!names.isEmpty()) {
             out.line("%s %s destroyed and cannot restart. To simulate a crash, use --do crash:%s.".formatted(Ranges.of(names),

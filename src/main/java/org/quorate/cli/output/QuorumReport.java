@@ -4,7 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Votes;
+import org.quorate.analysis.votes.Votes;
 import org.quorate.simulate.quorum.QuorumTable;
 import org.quorate.text.Count;
 import org.quorate.text.Identifiers;

@@ -11,7 +11,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.capacity.Capacity;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.paths.Endpoints;
 import org.quorate.simulate.goal.GoalFailure;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalTrial;
@@ -59,8 +61,8 @@ final class SweepText {
         this.result = result;
         this.out = out;
         List<Failure> all = result.failures().stream().filter(failure -> failure.events().size() == 1).toList();
-        singles = all.stream().filter(failure -> !facts.endpoints().isManagedVm(failure.failed().getFirst())).toList();
-        destroyedVms = all.stream().filter(failure -> facts.endpoints().isManagedVm(failure.failed().getFirst())).toList();
+        singles = all.stream().filter(failure -> !Endpoints.of(facts).isManagedVm(failure.failed().getFirst())).toList();
+        destroyedVms = all.stream().filter(failure -> Endpoints.of(facts).isManagedVm(failure.failed().getFirst())).toList();
     }
 
     /// Returns whether `--verbose` would print more.
@@ -255,7 +257,7 @@ final class SweepText {
 
     /// Utilization attributes have no unit.
     private String amount(int amount) {
-        return facts.capacity().isByUtilization() ? Integer.toString(amount) : new MemorySize(amount).toString();
+        return Capacity.of(facts).isByUtilization() ? Integer.toString(amount) : new MemorySize(amount).toString();
     }
 
     private String name(Failure single) {

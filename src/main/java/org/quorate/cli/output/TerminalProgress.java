@@ -3,7 +3,7 @@ package org.quorate.cli.output;
 import java.time.Instant;
 import java.time.InstantSource;
 import org.jspecify.annotations.Nullable;
-import org.quorate.analysis.LongWork;
+import org.quorate.analysis.work.LongWork;
 
 /// Shows the current phase of long work on a terminal. A command that ends within a second shows nothing.
 public final class TerminalProgress implements LongWork.Monitor {

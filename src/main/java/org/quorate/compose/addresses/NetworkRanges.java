@@ -8,6 +8,7 @@ import java.util.Optional;
 import org.quorate.address.IpAddress;
 import org.quorate.address.Subnet;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.paths.Links;
 import org.quorate.compose.cabling.BmcAddresses;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Element;
@@ -32,7 +33,7 @@ final class NetworkRanges {
         }
         for (ClusterNode node : topology.all(ClusterNode.class).toList()) {
             for (int link = 0; link < node.addresses().size(); link++) {
-                note(facts.links().network(link), Optional.of(node.addresses().get(link)));
+                note(Links.of(facts).network(link), Optional.of(node.addresses().get(link)));
             }
         }
         for (Element element : topology.elements()) {

@@ -3,7 +3,7 @@ package org.quorate.compose.addresses;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.quorate.analysis.Remote;
+import org.quorate.analysis.nodes.Remote;
 import org.quorate.compose.cabling.ConnectionPorts;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;

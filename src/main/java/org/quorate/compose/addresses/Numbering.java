@@ -15,8 +15,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Remote;
-import org.quorate.analysis.addresses.PortAddresses;
+import org.quorate.analysis.interfaces.PortAddresses;
+import org.quorate.analysis.nodes.Remote;
+import org.quorate.analysis.paths.Links;
 import org.quorate.compose.Addresses;
 import org.quorate.compose.DesignOrigin;
 import org.quorate.compose.Draft;
@@ -87,12 +88,12 @@ public final class Numbering {
     }
 
     private String likelyOnLink(int link) {
-        Optional<ElementId> network = draft.facts().links().network(link);
+        Optional<ElementId> network = Links.of(draft.facts()).network(link);
         return network.isEmpty() && link > 0 ? ranges.apart(link, FIRST_MEMBER) : ranges.address(network, link, FIRST_MEMBER);
     }
 
     private Optional<String> linkPortAddress(ClusterNode node, int link) {
-        Optional<ElementId> network = draft.facts().links().network(link);
+        Optional<ElementId> network = Links.of(draft.facts()).network(link);
         return draft.topology().find(node.machine(), Machine.class).stream().flatMap(machine -> machine.ports().stream())
                 .filter(port -> network.equals(Optional.of(port.network()))).flatMap(port -> port.fixedAddress().stream()).findFirst();
     }
@@ -115,7 +116,7 @@ public final class Numbering {
         Optional<Machine> machine = machine(resource);
         Optional<String> address = Remote.writtenAddressOf(resource).filter(each -> isPossible(resource, each));
         return address.flatMap(each -> machine.flatMap(own -> ports.portFor(own, address, each))).map(Port::network)
-                .or(() -> ports.networks(machine).stream().map(Network::id).findFirst()).or(() -> draft.facts().links().network(0));
+                .or(() -> ports.networks(machine).stream().map(Network::id).findFirst()).or(() -> Links.of(draft.facts()).network(0));
     }
 
     /// The BMCs of an imported cluster exist, and a guessed address could power off another host. So their rows propose none.

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceDevice;
+import org.quorate.analysis.fencing.FenceDevice;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
@@ -90,7 +90,7 @@ public final class UnitAddresses {
         return switch (device.agent()) {
             case CONTROLLER -> device.targets().stream().flatMap(name -> facts.nodes().find(name).stream())
                     .flatMap(node -> node.machine().stream());
-            case OUTLET -> facts.fencePaths().wiring().pdu(device).map(Pdu::id).stream();
+            case OUTLET -> facts.fenceWiring().pdu(device).map(Pdu::id).stream();
             default -> Stream.empty();
         };
     }

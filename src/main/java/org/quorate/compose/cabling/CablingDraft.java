@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.quorate.analysis.addresses.PortBond;
+import org.quorate.analysis.interfaces.PortBond;
 import org.quorate.compose.Fresh;
 import org.quorate.model.Design;
 import org.quorate.model.Element;

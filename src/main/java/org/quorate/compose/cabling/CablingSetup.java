@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.quorate.address.PaddedAddress;
 import org.quorate.address.Subnet;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.paths.Links;
 import org.quorate.compose.DesignOrigin;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
@@ -99,7 +100,7 @@ public final class CablingSetup {
         for (CableRow proposed : proposal()) {
             CableRow row = proposed.withPattern(pattern);
             if (row.purpose() == Network.Purpose.CLUSTER && row.link().isPresent()) {
-                row = row.withWanted(row.link().getAsInt() < Math.max(1, facts.links().count()));
+                row = row.withWanted(row.link().getAsInt() < Math.max(1, Links.of(facts).count()));
             }
             if (isImported && !hasFixedSubnet(row) && !hasKnownAddress(row)) {
                 row = row.withSubnet(Optional.empty())

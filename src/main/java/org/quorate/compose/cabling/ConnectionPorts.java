@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.quorate.analysis.Addresses;
+import org.quorate.analysis.addresses.Addresses;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.ElementId;
 import org.quorate.model.Machine;

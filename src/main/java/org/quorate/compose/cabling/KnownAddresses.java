@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import org.quorate.agents.AgentTrait;
 import org.quorate.agents.Asset;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceAgent;
+import org.quorate.analysis.fencing.FenceAgent;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Element;
 import org.quorate.model.Host;

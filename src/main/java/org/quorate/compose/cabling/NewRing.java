@@ -6,8 +6,9 @@ import java.util.OptionalInt;
 import java.util.stream.Stream;
 import org.quorate.address.Subnet;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.PortSwitches;
+import org.quorate.analysis.hardware.PortSwitches;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.Links;
 import org.quorate.compose.Fresh;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
@@ -45,7 +46,7 @@ public record NewRing(Network network, int link) {
         draft.put(network);
         through.ifPresent(id -> draft.carry(id, network.id()));
         for (Node node : facts.nodes().clusterNodes()) {
-            Optional<ElementId> plugged = facts.links().plugged(node.machine()).map(Machine::id);
+            Optional<ElementId> plugged = Links.of(facts).plugged(node.machine()).map(Machine::id);
             for (Machine machine : Stream.concat(plugged.stream(), node.machine().stream()).distinct()
                     .flatMap(id -> draft.original().find(id, Machine.class).stream()).toList()) {
                 Machine present = draft.get(machine.id(), Machine.class);

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.hardware.Part;
 import org.quorate.compose.Draft;
 import org.quorate.compose.Offer;
 import org.quorate.compose.Verdict;

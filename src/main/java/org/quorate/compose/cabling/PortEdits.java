@@ -3,7 +3,7 @@ package org.quorate.compose.cabling;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.hardware.Part;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;

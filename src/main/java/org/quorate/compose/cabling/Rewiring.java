@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceDevice;
-import org.quorate.analysis.FenceWiring;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.fencing.FenceDevice;
+import org.quorate.analysis.fencing.FenceWiring;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.fencing.FenceTargets;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
@@ -59,8 +59,8 @@ final class Rewiring {
     }
 
     private static Optional<FenceDevice> device(Facts facts, ElementId pdu) {
-        FenceWiring wiring = facts.fencePaths().wiring();
-        return facts.fencing().devices().stream().filter(device -> device.agent() == org.quorate.analysis.FenceAgent.OUTLET
+        FenceWiring wiring = facts.fenceWiring();
+        return facts.fencing().devices().stream().filter(device -> device.agent() == org.quorate.analysis.fencing.FenceAgent.OUTLET
                 && wiring.pdu(device).map(Pdu::id).filter(pdu::equals).isPresent()).findFirst();
     }
 

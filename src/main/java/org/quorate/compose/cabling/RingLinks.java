@@ -6,7 +6,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.Links;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Corosync;
 import org.quorate.model.Design;
@@ -33,7 +34,7 @@ final class RingLinks {
         this.devices = devices;
         this.addresses = addresses;
         draft.original().cluster().corosync().links().forEach(link -> links.put(link.number(), link));
-        count = facts.links().count();
+        count = Links.of(facts).count();
     }
 
     /// Assigns a ring to its link. A new link gets the next number, and exists only if every node can have an address on it.

@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 import org.quorate.address.Subnet;
 import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Links;
-import org.quorate.analysis.addresses.PortBond;
+import org.quorate.analysis.interfaces.PortBond;
+import org.quorate.analysis.paths.Links;
 import org.quorate.compose.Fresh;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
@@ -65,7 +65,7 @@ final class RowProposal {
     }
 
     private void addRings() {
-        Links links = facts.links();
+        Links links = Links.of(facts);
         int count = Math.max(links.count(), Math.min(USUAL_RINGS, links.most()));
         for (int link = 0; link < count; link++) {
             Optional<Network> existing = link == 1 && spareRing.isPresent() ? spareRing : networkOfLink(link);
@@ -90,7 +90,7 @@ final class RowProposal {
         List<Network> free = topology.all(Network.class).filter(network -> !hasRow(network) && !assigned.contains(network.id()))
                 .filter(network -> addresses.stream().noneMatch(row(network, OptionalInt.empty(), true)::excludes)).toList();
         Optional<Network> byAddress = free.stream().filter(network -> addresses.stream().anyMatch(each -> has(network, each))).findFirst();
-        return topology.find(facts.links().network(link), Network.class).or(() -> byAddress)
+        return topology.find(Links.of(facts).network(link), Network.class).or(() -> byAddress)
                 .or(() -> free.stream().filter(network -> network.purpose() == Network.Purpose.CLUSTER).findFirst());
     }
 

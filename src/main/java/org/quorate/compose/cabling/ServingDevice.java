@@ -4,7 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.quorate.analysis.PortSwitches;
+import org.quorate.analysis.hardware.PortSwitches;
 import org.quorate.model.Design;
 import org.quorate.model.DirectCable;
 import org.quorate.model.ElementId;

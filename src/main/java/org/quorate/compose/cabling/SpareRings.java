@@ -4,8 +4,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.quorate.agents.AgentTrait;
-import org.quorate.analysis.Addresses;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.addresses.Addresses;
+import org.quorate.analysis.paths.Links;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.ElementId;
 import org.quorate.model.Machine;
@@ -28,7 +29,7 @@ public final class SpareRings {
 
     /// Returns the network that would end the dependence on a single link.
     public static Optional<Network> secondLink(Topology topology, Facts facts) {
-        return in(topology).stream().filter(ring -> facts.links().count() == 1 && linkFor(ring, facts).equals(OptionalInt.of(1)))
+        return in(topology).stream().filter(ring -> Links.of(facts).count() == 1 && linkFor(ring, facts).equals(OptionalInt.of(1)))
                 .findFirst();
     }
 
@@ -41,9 +42,9 @@ public final class SpareRings {
     /// Returns the first link without a network whose addresses can be on a ring, or else the next link.
     /// Empty: Corosync or DLM cannot use another link.
     public static OptionalInt linkFor(Network ring, Facts facts) {
-        int count = facts.links().count();
+        int count = Links.of(facts).count();
         for (int link = 0; link < count; link++) {
-            if (facts.links().network(link).isEmpty() && canCarry(ring, link, facts.topology())) {
+            if (Links.of(facts).network(link).isEmpty() && canCarry(ring, link, facts.topology())) {
                 return OptionalInt.of(link);
             }
         }
@@ -52,8 +53,8 @@ public final class SpareRings {
 
     /// Returns the number of one more link. Empty: Corosync or DLM cannot use it.
     public static OptionalInt nextLink(Facts facts) {
-        int count = facts.links().count();
-        boolean takesAnother = count < facts.links().most() && facts.primitives(AgentTrait.LOCK_MANAGER).findAny().isEmpty()
+        int count = Links.of(facts).count();
+        boolean takesAnother = count < Links.of(facts).most() && facts.primitives(AgentTrait.LOCK_MANAGER).findAny().isEmpty()
                 && !new KnownAddresses(facts.topology(), facts).bindsToNetwork();
         return takesAnother ? OptionalInt.of(count) : OptionalInt.empty();
     }

@@ -7,7 +7,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.quorate.address.IpAddress;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.paths.Links;
 import org.quorate.compose.Draft;
 import org.quorate.compose.Offer;
 import org.quorate.compose.Verdict;
@@ -147,7 +148,7 @@ public final class Wiring {
         List<String> addresses = draft.nodeOn(machine).flatMap(node -> draft.find(node.element(), ClusterNode.class))
                 .map(ClusterNode::addresses).orElse(List.of());
         Optional<String> address = IntStream.range(0, addresses.size())
-                .filter(link -> draft.facts().links().network(link).equals(Optional.of(network.id()))).mapToObj(addresses::get)
+                .filter(link -> Links.of(draft.facts()).network(link).equals(Optional.of(network.id()))).mapToObj(addresses::get)
                 .filter(each -> IpAddress.parseV4(each).isPresent() || each.contains(":")).findFirst();
         Part added = Part.port(machine.id(), machine.ports().size() + 1);
         return PortEdits.with(plugged, added, PortEdits.find(plugged, added).map(port -> new Port(port.network(), port.through(), address)));

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.quorate.address.IpAddress;
 import org.quorate.address.Subnet;
-import org.quorate.analysis.Addresses;
+import org.quorate.analysis.addresses.Addresses;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Corosync;
 import org.quorate.model.Element;

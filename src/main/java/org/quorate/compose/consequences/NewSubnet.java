@@ -122,7 +122,8 @@ public final class NewSubnet {
 
     private void requireFit() {
         Set<IpAddress> staying = Addresses.used(design.topology()).stream()
-                .flatMap(text -> org.quorate.analysis.Addresses.parsed(text).stream()).filter(address -> !moving.containsKey(address))
+                .flatMap(text -> org.quorate.analysis.addresses.Addresses.parsed(text).stream()).filter(address -> !moving.containsKey(
+                        address))
                 .collect(Collectors.toSet());
         List<String> tooHigh = new ArrayList<>();
         List<String> taken = new ArrayList<>();

@@ -10,7 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.quorate.address.IpAddress;
 import org.quorate.address.Subnet;
-import org.quorate.analysis.addresses.InterfaceNeed;
+import org.quorate.analysis.interfaces.InterfaceNeed;
 
 /// Translates addresses and netmasks from one subnet to another.
 ///

@@ -8,9 +8,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceAgent;
-import org.quorate.analysis.Fencing;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.fencing.FenceAgent;
+import org.quorate.analysis.fencing.Fencing;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.fencing.FenceTargets;
 import org.quorate.model.Bundle;
 import org.quorate.model.Clone;
@@ -129,7 +129,7 @@ final class Closure {
     /// Whether it is the device of a PDU among them and fences a node among them, whomever else it fences.
     private boolean switchesOneOf(Primitive primitive, Set<ElementId> ids) {
         return facts.fencing().device(primitive.name()).filter(device -> device.agent() == FenceAgent.OUTLET
-                && facts.fencePaths().wiring().pdu(device).map(Pdu::id).filter(ids::contains).isPresent()
+                && facts.fenceWiring().pdu(device).map(Pdu::id).filter(ids::contains).isPresent()
                 && device.targets().stream().anyMatch(name -> isAmong(name, ids))).isPresent();
     }
 
@@ -154,7 +154,7 @@ final class Closure {
     /// Whether it switches by an outlet, slot or machine of something that is not among them: a copy would switch off the original.
     private boolean needsOther(Primitive primitive, Set<ElementId> ids) {
         return facts.fencing().device(primitive.name()).filter(device -> SHARED.contains(device.agent())
-                && facts.fencePaths().wiring().pdu(device).map(Pdu::id).or(() -> primitive.wiring().flatMap(Primitive.Wiring::unit))
+                && facts.fenceWiring().pdu(device).map(Pdu::id).or(() -> primitive.wiring().flatMap(Primitive.Wiring::unit))
                         .filter(ids::contains).isEmpty()).isPresent();
     }
 

@@ -3,9 +3,10 @@ package org.quorate.compose.drop;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import org.quorate.analysis.FenceAgent;
-import org.quorate.analysis.FenceDevice;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.fencing.FenceAgent;
+import org.quorate.analysis.fencing.FenceDevice;
+import org.quorate.analysis.fencing.availability.FencePaths;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.compose.Draft;
 import org.quorate.compose.Offer;
 import org.quorate.compose.Verdict;
@@ -70,7 +71,7 @@ final class FenceLinking {
 
     private Optional<Edit> byOutlets(FenceDevice effective, Node node) {
         List<Pdu> pdus = draft.topology().find(node.machine(), Host.class).map(host -> Outlets.pdusOf(host, draft.topology())).orElse(List.of());
-        return draft.facts().fencePaths().wiring().pdu(effective).filter(pdus::contains)
+        return draft.facts().fenceWiring().pdu(effective).filter(pdus::contains)
                 .map(_ -> building(node, builder -> builder.addOutlets(List.of(node))));
     }
 
@@ -79,7 +80,7 @@ final class FenceLinking {
         Optional<Primitive> aimed = targets.add(node.name());
         if (targets.named().isEmpty()) {
             // A first list would exclude the other nodes of a device that finds its targets itself.
-            boolean isOfOtherHost = !draft.facts().fencePaths().target(effective, node).isPossible();
+            boolean isOfOtherHost = !FencePaths.of(draft.facts()).target(effective, node).isPossible();
             aimed = Optional.of(effective.agent().isSingleTarget() ? targets.set(List.of(node.name())) : device).filter(_ -> !isOfOtherHost);
         }
         return aimed.map(each -> building(node, builder -> builder.addDevice(node, each)));

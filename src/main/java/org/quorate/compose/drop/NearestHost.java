@@ -3,8 +3,8 @@ package org.quorate.compose.drop;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import org.quorate.analysis.Capacity;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.capacity.Capacity;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.compose.Draft;
 import org.quorate.compose.services.Location;
 import org.quorate.model.Element;
@@ -48,7 +48,7 @@ final class NearestHost {
 
     /// An unknown size excludes no host.
     private static boolean hasMemory(Draft draft, Node host) {
-        Capacity capacity = draft.facts().capacity();
+        Capacity capacity = Capacity.of(draft.facts());
         long needed = capacity.vms().filter(vm -> runs(draft, vm, host)).mapToLong(vm -> capacity.demand(vm).getOrDefault(Capacity.MEMORY,
                 0))
                 .sum();

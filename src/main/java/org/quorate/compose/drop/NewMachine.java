@@ -7,10 +7,12 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.quorate.analysis.Addresses;
-import org.quorate.analysis.MachineRole;
-import org.quorate.analysis.Reconnection;
-import org.quorate.analysis.Remote;
+import org.quorate.analysis.addresses.Addresses;
+import org.quorate.analysis.failover.Reconnection;
+import org.quorate.analysis.nodes.MachineRole;
+import org.quorate.analysis.nodes.Remote;
+import org.quorate.analysis.paths.Endpoints;
+import org.quorate.analysis.paths.Links;
 import org.quorate.compose.Draft;
 import org.quorate.compose.Fresh;
 import org.quorate.compose.Offer;
@@ -137,7 +139,7 @@ public final class NewMachine {
     /// A host that has ports also needs one in the network of its connection address.
     private Host withConnectionPort(Host host, Primitive connection) {
         Optional<String> address = Remote.writtenAddressOf(connection);
-        Optional<ElementId> network = address.flatMap(draft.facts().endpoints()::network);
+        Optional<ElementId> network = address.flatMap(Endpoints.of(draft.facts())::network);
         if (network.isEmpty() || host.ports().isEmpty()) {
             return host;
         }
@@ -198,7 +200,7 @@ public final class NewMachine {
 
     /// The address that a machine's port has in the network of a corosync link.
     Optional<String> portAddress(Machine machine, int link) {
-        return draft.facts().links().network(link).stream().flatMap(network -> Ports.on(machine, network).stream())
+        return Links.of(draft.facts()).network(link).stream().flatMap(network -> Ports.on(machine, network).stream())
                 .flatMap(port -> port.fixedAddress().stream()).map(Addresses::plain).findFirst();
     }
 

@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.quorate.agents.AdvisedOperations;
 import org.quorate.agents.AgentDescriptions;
 import org.quorate.agents.AgentTrait;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.compose.Draft;
 import org.quorate.compose.Fresh;
 import org.quorate.compose.Offer;

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.quorate.analysis.Links;
+import org.quorate.analysis.paths.Links;
 import org.quorate.compose.Draft;
 import org.quorate.compose.Fresh;
 import org.quorate.compose.Offer;
@@ -70,7 +70,7 @@ final class NewSwitch {
 
     /// The network goes to the first Corosync link that has none.
     private Offer withClusterNetwork(Optional<Element> place) {
-        Links links = draft.facts().links();
+        Links links = Links.of(draft.facts());
         OptionalInt open = IntStream.range(0, Math.max(1, links.count())).filter(link -> links.network(link).isEmpty()).findFirst();
         Network network = newNetwork("ring" + open.orElse(links.count()), Network.Purpose.CLUSTER);
         Offer offer = offer(network, "the new cluster network " + network.name(), place, List.of(network));

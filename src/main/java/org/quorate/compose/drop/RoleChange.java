@@ -4,12 +4,13 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import org.quorate.analysis.Addresses;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Locations;
-import org.quorate.analysis.MachineRole;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Reconnection;
+import org.quorate.analysis.addresses.Addresses;
+import org.quorate.analysis.constraints.Locations;
+import org.quorate.analysis.failover.Reconnection;
+import org.quorate.analysis.nodes.MachineRole;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.Links;
 import org.quorate.compose.DesignOrigin;
 import org.quorate.compose.Draft;
 import org.quorate.compose.Offer;
@@ -234,7 +235,7 @@ public final class RoleChange {
 
     /// Empty if the subnet of the link is unknown.
     private Optional<Boolean> isOnFirstLink(String address) {
-        Optional<String> subnet = before.topology().find(before.facts().links().network(0), Network.class).flatMap(Network::subnet);
+        Optional<String> subnet = before.topology().find(Links.of(before.facts()).network(0), Network.class).flatMap(Network::subnet);
         return subnet.flatMap(each -> Addresses.isIn(address, each));
     }
 
@@ -259,7 +260,7 @@ public final class RoleChange {
         List<Port> ofPeer = PeerPorts.of(peer.get(), host, before.topology());
         List<Port> ports = new ArrayList<>(host.ports());
         for (int link = 0; link < addresses.size(); link++) {
-            Optional<ElementId> network = before.facts().links().network(link).filter(id -> Ports.on(host, id).isEmpty());
+            Optional<ElementId> network = Links.of(before.facts()).network(link).filter(id -> Ports.on(host, id).isEmpty());
             List<Port> added = ofPeer.stream().filter(port -> network.equals(Optional.of(port.network()))).toList();
             String address = addresses.get(link);
             ports.addAll(added.isEmpty() || address.isEmpty() ? added : BondAddress.set(added, network.orElseThrow(), Optional.empty(),

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentTrait;
-import org.quorate.analysis.StorageUse;
+import org.quorate.analysis.paths.StorageUse;
 import org.quorate.compose.Draft;
 import org.quorate.compose.Offer;
 import org.quorate.compose.Verdict;

@@ -1,8 +1,8 @@
 package org.quorate.compose.fencing;
 
 import java.util.Optional;
-import org.quorate.analysis.Durations;
-import org.quorate.analysis.FenceAgent;
+import org.quorate.analysis.fencing.FenceAgent;
+import org.quorate.analysis.values.Durations;
 import org.quorate.compose.fencing.PlannedLevel.Setting;
 import org.quorate.compose.services.AgentChange;
 import org.quorate.fencing.DeviceLogin;

@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceDevice;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.fencing.FenceDevice;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.compose.fencing.NodeValues.Outlet;
 import org.quorate.compose.fencing.PlannedLevel.Setting;
 import org.quorate.model.Design;
@@ -140,7 +140,7 @@ final class ExistingFencing {
     }
 
     private String pduName(FenceDevice device) {
-        return facts.fencePaths().wiring().pdu(device).map(Pdu::name).orElse(device.name());
+        return facts.fenceWiring().pdu(device).map(Pdu::name).orElse(device.name());
     }
 
     private NodeValues read(Node node) {

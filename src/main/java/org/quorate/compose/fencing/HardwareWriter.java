@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.compose.fencing.NodeValues.Outlet;
 import org.quorate.fencing.FencingDraft;
 import org.quorate.model.ElementId;

@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Fencing;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.fencing.Fencing;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.model.FencingLevel;
 
 /// The existing fencing of one node, by method.

@@ -2,7 +2,7 @@ package org.quorate.compose.fencing;
 
 import java.util.Optional;
 import java.util.Set;
-import org.quorate.analysis.SbdFacts;
+import org.quorate.analysis.fencing.SbdFacts;
 import org.quorate.compose.fencing.PlannedLevel.Setting;
 import org.quorate.fencing.SbdDefaults;
 import org.quorate.model.Design;

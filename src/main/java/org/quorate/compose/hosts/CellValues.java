@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.quorate.address.PaddedAddress;
-import org.quorate.analysis.Addresses;
+import org.quorate.analysis.addresses.Addresses;
 import org.quorate.text.MemorySize;
 
 /// Parses the text of cells. Each method throws an IllegalArgumentException that says what is expected, and reads an empty text as unknown.

@@ -2,8 +2,8 @@ package org.quorate.compose.hosts;
 
 import java.util.Optional;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Fencing;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.fencing.Fencing;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.compose.table.Table.Cell;
 import org.quorate.compose.table.Table.State;
 import org.quorate.simulate.sweep.NodeFenceability;
@@ -34,7 +34,7 @@ final class FencingCell {
         } else if (!fencing.isCovered(node)) {
             return Cell.readOnly("Not fenced", State.ERROR);
         } else if (row.bmcDevice().flatMap(device -> fencing.device(device.name())).filter(device -> sharesBmc
-                || row.host().filter(host -> facts.fencePaths().wiring().misses(device, node.name(), host)).isPresent()).isPresent()) {
+                || row.host().filter(host -> facts.fenceWiring().misses(device, node.name(), host)).isPresent()).isPresent()) {
             return Cell.readOnly("Wrong BMC", State.ERROR);
         }
         String levels = Count.of(Math.max(1, fencing.levels(node.name()).size()), "level");

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.quorate.analysis.paths.Links;
 import org.quorate.model.Corosync;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
@@ -19,7 +20,7 @@ final class LinkNetworks {
     /// The link's network, or else the one with the default name, unless another link uses that.
     static Optional<ElementId> find(Inventory inventory, int link) {
         List<Corosync.Link> links = inventory.original().cluster().corosync().links();
-        return inventory.facts().links().network(link).or(() -> inventory.named(Network.class, name(inventory, link))
+        return Links.of(inventory.facts()).network(link).or(() -> inventory.named(Network.class, name(inventory, link))
                 .map(Network::id).filter(id -> links.stream().noneMatch(other -> other.network().equals(Optional.of(id)))));
     }
 

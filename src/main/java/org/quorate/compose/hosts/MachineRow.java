@@ -2,7 +2,7 @@ package org.quorate.compose.hosts;
 
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import org.quorate.analysis.FenceDevice;
+import org.quorate.analysis.fencing.FenceDevice;
 import org.quorate.fencing.DeviceParameters;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Element;

@@ -10,7 +10,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Lazy;
+import org.quorate.analysis.paths.Links;
+import org.quorate.analysis.work.Lazy;
 import org.quorate.compose.drop.NewRoles;
 import org.quorate.compose.table.DesignTable;
 import org.quorate.compose.table.TableEdit;
@@ -69,7 +70,7 @@ public final class MachineTable implements DesignTable {
 
     private List<MachineColumn> findFields() {
         int supplies = design.topology().all(Host.class).mapToInt(host -> host.supplies().size()).max().orElse(0);
-        return MachineColumn.all(kind, Math.clamp(facts.links().count(), USUAL_COUNT, MachineColumn.MOST),
+        return MachineColumn.all(kind, Math.clamp(Links.of(facts).count(), USUAL_COUNT, MachineColumn.MOST),
                 Math.clamp(supplies, USUAL_COUNT, MachineColumn.MOST));
     }
 

@@ -9,10 +9,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import org.quorate.analysis.FenceAgent;
-import org.quorate.analysis.FenceDevice;
-import org.quorate.analysis.Lazy;
-import org.quorate.analysis.addresses.PortBond;
+import org.quorate.analysis.fencing.FenceAgent;
+import org.quorate.analysis.fencing.FenceDevice;
+import org.quorate.analysis.interfaces.PortBond;
+import org.quorate.analysis.paths.Links;
+import org.quorate.analysis.work.Lazy;
 import org.quorate.fencing.DeviceLogin;
 import org.quorate.fencing.DeviceParameters;
 import org.quorate.fencing.FenceDevices;
@@ -221,7 +222,7 @@ final class NetworkWriter {
         for (int number = 0; number < MachineColumn.MOST; number++) {
             int link = number;
             List<MachineRow> users = nodes.stream().filter(row -> changed.contains(row.subject().id())).toList();
-            if (inventory.facts().links().network(link).isEmpty()
+            if (Links.of(inventory.facts()).network(link).isEmpty()
                     && users.stream().anyMatch(row -> row.port(link).isPresent() && (link == 0 || row.address(link).isPresent()))) {
                 assigned.put(link, LinkNetworks.provide(inventory, link));
                 users = nodes;

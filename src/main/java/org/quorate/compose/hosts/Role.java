@@ -1,7 +1,7 @@
 package org.quorate.compose.hosts;
 
 import java.util.Optional;
-import org.quorate.analysis.MachineRole;
+import org.quorate.analysis.nodes.MachineRole;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Element;
 import org.quorate.model.Primitive;

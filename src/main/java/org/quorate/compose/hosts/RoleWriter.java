@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.quorate.address.PaddedAddress;
-import org.quorate.analysis.Addresses;
+import org.quorate.analysis.addresses.Addresses;
 import org.quorate.compose.RemotePlatforms;
 import org.quorate.model.Bundle;
 import org.quorate.model.Clone;

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.compose.Draft;
 import org.quorate.compose.services.Location;
 import org.quorate.model.Design;

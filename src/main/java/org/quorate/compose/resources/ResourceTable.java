@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.quorate.analysis.Resources;
+import org.quorate.analysis.resources.Resources;
 import org.quorate.compose.table.DesignTable;
 import org.quorate.compose.table.TableEdit;
 import org.quorate.finding.Finding;

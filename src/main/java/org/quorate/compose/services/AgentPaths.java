@@ -3,7 +3,7 @@ package org.quorate.compose.services;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.quorate.analysis.ClusterSoftware;
+import org.quorate.analysis.software.ClusterSoftware;
 import org.quorate.model.Design;
 import org.quorate.model.DistributionDefaults;
 import org.quorate.model.Primitive;

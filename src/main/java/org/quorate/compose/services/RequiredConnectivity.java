@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 import org.quorate.address.IpAddress;
 import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Locations;
+import org.quorate.analysis.constraints.Locations;
 import org.quorate.model.Design;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;

@@ -8,7 +8,7 @@ import org.quorate.agents.AgentCatalogue;
 import org.quorate.agents.AgentTrait;
 import org.quorate.agents.Asset;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Prerequisite;
+import org.quorate.analysis.agents.Prerequisite;
 import org.quorate.model.Clone;
 import org.quorate.model.Element;
 import org.quorate.model.NvSet;

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.agents.AdvisedOperations;
 import org.quorate.agents.AgentTrait;
-import org.quorate.analysis.Actions;
+import org.quorate.analysis.resources.Actions;
 import org.quorate.compose.Draft;
 import org.quorate.compose.Fresh;
 import org.quorate.model.CibRule;

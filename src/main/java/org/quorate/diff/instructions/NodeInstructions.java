@@ -3,9 +3,9 @@ package org.quorate.diff.instructions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.quorate.analysis.FenceDevice;
-import org.quorate.analysis.Links;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.fencing.FenceDevice;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.Links;
 import org.quorate.model.Host;
 import org.quorate.model.QuorumDevice;
 import org.quorate.model.RemoteNodeEntry;
@@ -24,8 +24,8 @@ record NodeInstructions(Delta delta) {
             delta.after().named(RemoteNodeEntry.class, node.name()).map(RemoteNodeEntry::id).ifPresent(delta::cover);
         }
         delta.after().quorumDevice().flatMap(this::ofQuorumDevice).ifPresent(sentences::add);
-        Links links = delta.later().links();
-        for (int number = delta.earlier().links().count(); number < links.count(); number++) {
+        Links links = Links.of(delta.later());
+        for (int number = Links.of(delta.earlier()).count(); number < links.count(); number++) {
             String network = links.network(number).map(id -> " on network " + delta.name(id)).orElse("");
             sentences.add(Instruction.ofCluster("Add Corosync link " + number + network));
         }

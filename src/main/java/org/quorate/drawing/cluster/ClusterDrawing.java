@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.drawing.shape.DisplayList;
 import org.quorate.drawing.shape.Group;
 import org.quorate.drawing.shape.Icon;

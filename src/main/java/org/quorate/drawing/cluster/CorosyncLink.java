@@ -6,8 +6,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Outage;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.Links;
+import org.quorate.analysis.paths.Outage;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
@@ -22,7 +23,7 @@ public record CorosyncLink(Optional<Integer> number, Optional<Network> network, 
 
     /// Returns at least one link.
     static List<CorosyncLink> of(Facts facts, Optional<Outage> outage) {
-        List<CorosyncLink> links = IntStream.range(0, facts.links().count()).mapToObj(number -> of(facts, number, outage))
+        List<CorosyncLink> links = IntStream.range(0, Links.of(facts).count()).mapToObj(number -> of(facts, number, outage))
                 .filter(link -> !link.members().isEmpty()).toList();
         return links.isEmpty()
                 ? List.of(new CorosyncLink(Optional.empty(), Optional.empty(), List.of(), facts.nodes().clusterNodes(), Set.of()))
@@ -30,21 +31,21 @@ public record CorosyncLink(Optional<Integer> number, Optional<Network> network, 
     }
 
     private static CorosyncLink of(Facts facts, int number, Optional<Outage> outage) {
-        Optional<ElementId> network = facts.links().network(number);
+        Optional<ElementId> network = Links.of(facts).network(number);
         List<Node> members = facts.nodes().clusterNodes().stream().filter(node -> uses(facts, node, number)).toList();
-        List<String> switches = members.stream().flatMap(node -> facts.links().plugged(node.machine()).stream())
+        List<String> switches = members.stream().flatMap(node -> Links.of(facts).plugged(node.machine()).stream())
                 .flatMap(machine -> machine.ports().stream()).filter(port -> network.equals(Optional.of(port.network())))
                 .flatMap(port -> facts.topology().find(port.through(), Element.class).stream()).map(Element::name).distinct().toList();
         return new CorosyncLink(Optional.of(number), facts.topology().find(network, Network.class), switches, members,
                 members.stream()
-                        .filter(node -> outage.filter(now -> !now.works(node) || !facts.links().works(node, number, now)).isPresent())
+                        .filter(node -> outage.filter(now -> !now.works(node) || !Links.of(facts).works(node, number, now)).isPresent())
                         .collect(Collectors.toUnmodifiableSet()));
     }
 
     /// A node without addresses is reached by its name, or through the link's network.
     private static boolean uses(Facts facts, Node node, int number) {
         List<String> addresses = facts.topology().find(node.element(), ClusterNode.class).map(ClusterNode::addresses).orElse(List.of());
-        return addresses.isEmpty() ? number == 0 || facts.links().network(number).isPresent()
+        return addresses.isEmpty() ? number == 0 || Links.of(facts).network(number).isPresent()
                 : number < addresses.size() && !addresses.get(number).isEmpty();
     }
 

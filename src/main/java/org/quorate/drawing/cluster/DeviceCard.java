@@ -4,8 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FailureDomain;
-import org.quorate.analysis.Outage;
+import org.quorate.analysis.domains.FailureDomain;
+import org.quorate.analysis.domains.FailureDomains;
+import org.quorate.analysis.paths.Outage;
 import org.quorate.drawing.shape.Group;
 import org.quorate.drawing.shape.Shape;
 import org.quorate.drawing.shape.Token;
@@ -27,7 +28,7 @@ public record DeviceCard(QuorumDevice device, Rect bounds, int votes, List<Strin
         return facts.topology().all(QuorumDevice.class).findFirst().filter(_ -> !layout.rows().isEmpty()).map(device -> {
             double middle = layout.rows().getFirst().firstLink() + (links.links().size() - 1) * ClusterLayout.LINK_PITCH / 2;
             List<String> details = List.of(device.algorithm().orElse(device.isFfsplit() ? "ffsplit" : device.model()),
-                    "Site: " + facts.failureDomains().site(device.id()).map(FailureDomain::name).orElse("Unknown"));
+                    "Site: " + FailureDomains.of(facts).site(device.id()).map(FailureDomain::name).orElse("Unknown"));
             double width = Math.max(Sketch.width(device.name(), Sketch.NAME) + 44, Sketch.width(details.getLast(), Sketch.SMALL) + 18);
             Rect bounds = new Rect(links.right() + GAP, middle - HEIGHT / 2, Math.clamp(Math.ceil(width), 112, 200), HEIGHT);
             List<ElementId> ids = List.of(device.id());

@@ -1,7 +1,7 @@
 package org.quorate.drawing.cluster;
 
 import java.util.List;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.drawing.shape.Icon;
 import org.quorate.drawing.shape.Ink;
 import org.quorate.drawing.shape.Shape;

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.drawing.scene.Captions;
 import org.quorate.drawing.scene.Directory;
 import org.quorate.drawing.scene.LineParts;

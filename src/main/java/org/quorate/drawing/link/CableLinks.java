@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.hardware.Part;
 import org.quorate.drawing.scene.Directory;
 import org.quorate.drawing.scene.Link;
 import org.quorate.drawing.scene.LinkKind;

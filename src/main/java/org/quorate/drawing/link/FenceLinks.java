@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.quorate.analysis.FencingMatrix;
-import org.quorate.analysis.FencingMatrix.Way;
+import org.quorate.analysis.fencing.availability.FencingMatrix;
+import org.quorate.analysis.fencing.availability.FencingMatrix.Way;
 import org.quorate.drawing.look.Chips;
 import org.quorate.drawing.scene.Directory;
 import org.quorate.drawing.scene.Link;
@@ -145,7 +145,8 @@ final class FenceLinks {
     private Map<Placed, List<String>> ends(Way way, ZoomedArrangement seen) {
         Map<Placed, List<String>> ends = new LinkedHashMap<>();
         for (FencingMatrix.Cell cell : way.cells()) {
-            scene.facts().fencing().device(cell.device()).filter(device -> !device.name().equals(org.quorate.analysis.Fencing.WATCHDOG))
+            scene.facts().fencing().device(cell.device()).filter(device -> !device.name().equals(
+                    org.quorate.analysis.fencing.Fencing.WATCHDOG))
                     .flatMap(device -> seen.show(device.primitive().id()))
                     .map(placed -> way.cells().size() > 1 ? frame(placed, seen) : placed)
                     .ifPresent(end -> ends.computeIfAbsent(end, _ -> new ArrayList<>()).add(cell.device()));

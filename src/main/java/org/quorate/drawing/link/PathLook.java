@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.quorate.analysis.Route;
+import org.quorate.analysis.paths.Route;
 import org.quorate.drawing.scene.LineParts;
 import org.quorate.drawing.scene.Link;
 import org.quorate.drawing.scene.Scene;

@@ -3,7 +3,7 @@ package org.quorate.drawing.look;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import org.quorate.analysis.MachineRole;
+import org.quorate.analysis.nodes.MachineRole;
 import org.quorate.drawing.scene.Directory;
 import org.quorate.drawing.scene.Scene;
 import org.quorate.drawing.shape.Font;

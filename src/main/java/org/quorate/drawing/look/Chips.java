@@ -1,8 +1,8 @@
 package org.quorate.drawing.look;
 
 import java.util.List;
-import org.quorate.analysis.FencingMatrix.Cell;
-import org.quorate.analysis.FencingMatrix.Way;
+import org.quorate.analysis.fencing.availability.FencingMatrix.Cell;
+import org.quorate.analysis.fencing.availability.FencingMatrix.Way;
 import org.quorate.drawing.scene.ZoomedArrangement;
 import org.quorate.drawing.shape.Font;
 import org.quorate.drawing.shape.Font.Weight;

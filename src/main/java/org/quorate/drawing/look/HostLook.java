@@ -3,7 +3,7 @@ package org.quorate.drawing.look;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.drawing.scene.Directory;
 import org.quorate.drawing.scene.Prospect;
 import org.quorate.drawing.scene.Scene;

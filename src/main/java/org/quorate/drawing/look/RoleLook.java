@@ -1,7 +1,7 @@
 package org.quorate.drawing.look;
 
 import java.util.stream.Stream;
-import org.quorate.analysis.MachineRole;
+import org.quorate.analysis.nodes.MachineRole;
 import org.quorate.drawing.scene.Directory;
 import org.quorate.drawing.shape.Icon;
 import org.quorate.drawing.shape.Ink;

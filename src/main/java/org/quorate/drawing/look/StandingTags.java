@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.quorate.analysis.MachineRole;
+import org.quorate.analysis.nodes.MachineRole;
 import org.quorate.drawing.scene.Summary;
 import org.quorate.drawing.scene.ZoomedArrangement;
 import org.quorate.drawing.shape.Font;

@@ -7,7 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.quorate.analysis.MachineRole;
+import org.quorate.analysis.nodes.MachineRole;
 import org.quorate.drawing.shape.Pixels;
 import org.quorate.drawing.state.ChangeList;
 import org.quorate.layout.Arrangement;

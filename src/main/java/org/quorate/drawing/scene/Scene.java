@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Observed;
+import org.quorate.analysis.effective.Observed;
 import org.quorate.drawing.shape.View;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;

@@ -1,7 +1,7 @@
 package org.quorate.drawing.scene;
 
 import java.util.Optional;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.hardware.Part;
 import org.quorate.model.ElementId;
 
 /// What a design says where the drawing shows a link.

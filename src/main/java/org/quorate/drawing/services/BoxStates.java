@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.drawing.services.BoxState.Condition;
 import org.quorate.drawing.services.Chip.Tone;
 import org.quorate.drawing.services.Instance.Phase;

@@ -3,7 +3,7 @@ package org.quorate.drawing.state;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.simulate.quorum.state.QuorumState;
 import org.quorate.simulate.whatif.playback.Snapshot;
 

@@ -3,7 +3,7 @@ package org.quorate.drawing.state;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.hardware.Part;
 import org.quorate.layout.BoxId;
 import org.quorate.layout.Cable;
 import org.quorate.layout.CableChanges;

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.drawing.state.Standing.State;
 import org.quorate.layout.Arrangement;
 import org.quorate.layout.BoxId;

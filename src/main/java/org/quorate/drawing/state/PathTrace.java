@@ -5,12 +5,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.quorate.analysis.Attachment;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.NetworkPath;
-import org.quorate.analysis.Part;
-import org.quorate.analysis.PortSwitches;
-import org.quorate.analysis.Route;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.paths.Attachment;
+import org.quorate.analysis.paths.NetworkPath;
+import org.quorate.analysis.paths.Route;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Machine;
@@ -115,7 +114,7 @@ public record PathTrace(List<Stop> stops, Route.Status status, String reason) {
     /// A port whose switch is not known is cut by the last switch of its network.
     private static boolean endsAt(Part part, List<Part> cutBy, Facts facts) {
         return cutBy.contains(part) || (part.aspect() == Part.Aspect.SWITCHES
-                && PortSwitches.carriers(facts, part.element()).stream().map(Part::of).anyMatch(cutBy::contains));
+                && facts.portSwitches().carriers(part.element()).stream().map(Part::of).anyMatch(cutBy::contains));
     }
 
     /// A chain can list site links after the switches beyond them. This moves them before the first such switch.

@@ -12,8 +12,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Outage;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.fencing.availability.FenceAvailability;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.paths.Outage;
 import org.quorate.drawing.state.Standing.State;
 import org.quorate.drawing.state.Standings.Arrival;
 import org.quorate.drawing.state.Standings.Move;
@@ -22,7 +23,6 @@ import org.quorate.layout.Box;
 import org.quorate.layout.BoxId;
 import org.quorate.layout.NetworkBoxes;
 import org.quorate.layout.Placed;
-import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Pdu;
 import org.quorate.simulate.StartState;
@@ -154,7 +154,7 @@ public final class StandingsReading {
 
     private void devices(Outcome now) {
         Outage outage = now.after().outage(facts);
-        facts.fenceAvailability().broken(outage).forEach(device -> arrangement.show(device.primitive().id())
+        FenceAvailability.of(facts).broken(outage).forEach(device -> arrangement.show(device.primitive().id())
                 .filter(placed -> placed.kind() == Box.Kind.FENCE_DEVICE)
                 .ifPresent(placed -> states.putIfAbsent(placed.id(), new Standing(State.DEAD, "cannot work"))));
     }

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Remote;
+import org.quorate.analysis.nodes.Remote;
 import org.quorate.export.ansible.AnsibleText.Expression;
 import org.quorate.export.pcs.command.PcsPlan.Part;
 import org.quorate.export.pcs.command.PcsPlanner;

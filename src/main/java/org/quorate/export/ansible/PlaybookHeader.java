@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Remote;
+import org.quorate.analysis.nodes.Remote;
 import org.quorate.export.pcs.command.PcsPlan;
 import org.quorate.export.pcs.command.PcsPlan.Part;
 import org.quorate.model.Nv;

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.quorate.analysis.Durations;
+import org.quorate.analysis.values.Durations;
 import org.quorate.export.ansible.AnsibleText.Expression;
 import org.quorate.export.pcs.command.PcsPlan.Watchdogs;
 import org.quorate.finding.LeftOut;

@@ -4,7 +4,7 @@ import static org.quorate.export.ansible.AnsibleText.map;
 
 import java.util.List;
 import java.util.Map;
-import org.quorate.analysis.Durations;
+import org.quorate.analysis.values.Durations;
 import org.quorate.export.ansible.AnsibleText.Expression;
 import org.quorate.export.pcs.ScriptSnippet;
 import org.quorate.export.pcs.command.ShellQuoting;

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.quorate.analysis.NodeIds;
+import org.quorate.analysis.nodes.NodeIds;
 import org.quorate.cib.XmlElement;
 import org.quorate.cib.outline.CibOutline;
 import org.quorate.designfile.ElementEntries;

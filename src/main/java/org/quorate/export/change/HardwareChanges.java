@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.UnaryOperator;
-import org.quorate.analysis.Capacity;
+import org.quorate.analysis.capacity.Capacity;
 import org.quorate.designfile.ElementEntries;
 import org.quorate.export.change.HardwareChange.Added;
 import org.quorate.export.change.HardwareChange.Altered;

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.quorate.analysis.Addresses;
+import org.quorate.analysis.addresses.Addresses;
 import org.quorate.designfile.ElementEntries;
 import org.quorate.model.ClusterElement;
 import org.quorate.model.Components;

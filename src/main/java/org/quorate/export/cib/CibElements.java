@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.quorate.analysis.NodeIds;
+import org.quorate.analysis.nodes.NodeIds;
 import org.quorate.cib.XmlElement;
 import org.quorate.cib.outline.CibOutline;
 import org.quorate.cib.upgrade.Upgrade;

@@ -5,8 +5,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.quorate.analysis.ClusterSoftware;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.software.ClusterSoftware;
 import org.quorate.model.Design;
 
 /// The Pacemaker that a CIB is written for: a series such as 2.1, or one release of it.

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.SbdFacts;
+import org.quorate.analysis.fencing.SbdFacts;
 import org.quorate.analysis.preparation.HostRole;
 import org.quorate.cib.SecretPlaceholder;
 import org.quorate.export.cib.BesideTheCib;

@@ -2,7 +2,7 @@ package org.quorate.export.deployment;
 
 import java.util.List;
 import java.util.stream.Collectors;
-import org.quorate.analysis.Addresses;
+import org.quorate.analysis.addresses.Addresses;
 import org.quorate.analysis.preparation.HostRole;
 import org.quorate.analysis.preparation.PreparedHost;
 import org.quorate.export.pcs.command.ShellQuoting;

@@ -2,8 +2,8 @@ package org.quorate.export.drift;
 
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Origins;
-import org.quorate.analysis.RecordedReplicas;
+import org.quorate.analysis.effective.Origins;
+import org.quorate.analysis.replicas.RecordedReplicas;
 import org.quorate.importing.Imported;
 import org.quorate.importing.Importer;
 import org.quorate.importing.Merged;

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.NodeIds;
+import org.quorate.analysis.nodes.NodeIds;
 import org.quorate.cib.XmlElement;
 import org.quorate.cib.outline.CibOutline;
 import org.quorate.export.change.Differences;

@@ -5,7 +5,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.agents.Traffic;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FlowSheet;
+import org.quorate.analysis.firewall.FlowSheet;
+import org.quorate.analysis.paths.Flows;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportResult;
 import org.quorate.export.Exporter;
@@ -31,7 +32,7 @@ public final class FlowsExporter implements Exporter {
         }
         Facts facts = Facts.of(design.topology());
         List<List<String>> rows = Stream.concat(Stream.of(HEADER), new FlowSheet(facts).rows().stream().map(FlowsExporter::cells)).toList();
-        List<LeftOut> missing = facts.flows().withUnknownPeers().stream().map(resource -> LeftOut.of(resource.id(),
+        List<LeftOut> missing = Flows.of(facts).withUnknownPeers().stream().map(resource -> LeftOut.of(resource.id(),
                 "Traffic between the nodes of %s: its addresses are not in the design. Add these flows manually."
                         .formatted(resource.name())))
                 .toList();

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.agents.AttributeWriterTable;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Observed;
+import org.quorate.analysis.effective.Observed;
 import org.quorate.cib.XmlElement;
 import org.quorate.cib.XmlText;
 import org.quorate.export.ExportOptions;

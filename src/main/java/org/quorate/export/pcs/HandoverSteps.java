@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.export.change.Handover;
 import org.quorate.export.pcs.command.ShellQuoting;
 import org.quorate.model.Element;

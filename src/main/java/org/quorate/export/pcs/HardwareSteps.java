@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceAgent;
+import org.quorate.analysis.fencing.FenceAgent;
 import org.quorate.export.change.Handover;
 import org.quorate.export.change.HardwareChange;
 import org.quorate.export.change.HardwareChange.Added;

@@ -2,9 +2,10 @@ package org.quorate.export.pcs;
 
 import java.util.List;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Outage;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.domains.FailureDomains;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.Outage;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
 import org.quorate.model.Machine;
@@ -19,7 +20,7 @@ import org.quorate.simulate.whatif.event.Event;
 record PlannedOutage(Facts facts, List<ElementId> hardware) {
 
     private Outage outage() {
-        return facts.failureDomains().outage(hardware);
+        return FailureDomains.of(facts).outage(hardware);
     }
 
     /// Returns the machines that go down too. The cluster moves the VMs that it manages.

@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.simulate.comparison.Counterparts;
 
 /// The new names that a change gives to remote and guest nodes and to resources, by their old names. A cluster node cannot be renamed:

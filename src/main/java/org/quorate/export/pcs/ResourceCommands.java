@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.quorate.analysis.Resources;
+import org.quorate.analysis.resources.Resources;
 import org.quorate.cib.XmlElement;
 import org.quorate.export.pcs.command.Pairs;
 import org.quorate.export.pcs.command.PcsVersion;

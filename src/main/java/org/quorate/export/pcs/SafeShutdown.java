@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.export.pcs.command.ShellQuoting;
 import org.quorate.model.ClusterElement;
 import org.quorate.model.Element;

@@ -5,10 +5,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceAgent;
-import org.quorate.analysis.FenceDevice;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.RemoteWatchdogs;
+import org.quorate.analysis.fencing.FenceAgent;
+import org.quorate.analysis.fencing.FenceDevice;
+import org.quorate.analysis.fencing.availability.RemoteWatchdogs;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.Endpoints;
 import org.quorate.export.change.SbdValues;
 import org.quorate.model.Host;
 import org.quorate.model.VirtualMachine;
@@ -126,7 +127,7 @@ record SbdPreparation(Facts before, Facts after) {
     }
 
     private boolean isOnVmware(Node node) {
-        Optional<String> hypervisor = after.topology().find(after.endpoints().of(node).host(), Host.class).flatMap(Host::hypervisor);
+        Optional<String> hypervisor = after.topology().find(Endpoints.of(after).of(node).host(), Host.class).flatMap(Host::hypervisor);
         return hypervisor.filter(name -> name.matches("(?i).*(vmware|vsphere|esx).*")).isPresent();
     }
 }

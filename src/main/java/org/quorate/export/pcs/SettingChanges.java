@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.PacemakerVersion;
+import org.quorate.analysis.software.PacemakerVersion;
 import org.quorate.cib.CibIds;
 import org.quorate.cib.XmlElement;
 import org.quorate.cib.XmlText;

@@ -1,7 +1,7 @@
 package org.quorate.export.pcs;
 
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.SbdFacts;
+import org.quorate.analysis.fencing.SbdFacts;
 import org.quorate.model.Cluster;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Topology;

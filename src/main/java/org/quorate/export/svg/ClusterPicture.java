@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.drawing.cluster.ClusterDiagram;
 import org.quorate.drawing.cluster.ClusterDrawing;
 import org.quorate.drawing.shape.Group;

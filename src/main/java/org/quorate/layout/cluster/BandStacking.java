@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.layout.Rect;
 import org.quorate.layout.cluster.ClusterLayout.Caption;
 import org.quorate.layout.cluster.ClusterLayout.Frame;

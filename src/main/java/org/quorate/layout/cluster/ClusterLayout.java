@@ -2,7 +2,7 @@ package org.quorate.layout.cluster;
 
 import java.util.List;
 import java.util.Optional;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.layout.Rect;
 import org.quorate.model.Diagram.Point;
 

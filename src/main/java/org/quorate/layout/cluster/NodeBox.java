@@ -3,7 +3,7 @@ package org.quorate.layout.cluster;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.model.ElementId;
 
 /// A box of the Cluster view: one node, or a fold of nodes with the same kind, holder and activity.

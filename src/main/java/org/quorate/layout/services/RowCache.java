@@ -2,7 +2,7 @@ package org.quorate.layout.services;
 
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import org.quorate.analysis.Lazy;
+import org.quorate.analysis.work.Lazy;
 
 /// Keeps the rows of lanes, so an edit lays out only the lanes that it changes. Safe for several threads.
 public final class RowCache {

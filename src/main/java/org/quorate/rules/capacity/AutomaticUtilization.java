@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.capacity.Capacity;
 import org.quorate.model.CibBoolean;
 import org.quorate.model.Primitive;
 import org.quorate.model.edit.Edit;
@@ -24,7 +25,7 @@ public final class AutomaticUtilization {
 
     /// Returns the VMs whose agent writes any.
     public static List<Primitive> writers(Facts facts) {
-        return facts.capacity().vms().filter(vm -> facts.agent(vm).is(AgentTrait.LIBVIRT) && !writtenBy(vm).isEmpty()).toList();
+        return Capacity.of(facts).vms().filter(vm -> facts.agent(vm).is(AgentTrait.LIBVIRT) && !writtenBy(vm).isEmpty()).toList();
     }
 
     /// Returns empty if there are no writers.

@@ -8,9 +8,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.quorate.analysis.Capacity;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.capacity.Capacity;
+import org.quorate.analysis.domains.FailureDomains;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.finding.Severity;
 import org.quorate.finding.Trait;
 import org.quorate.model.Element;
@@ -47,7 +48,7 @@ final class Cap01RoomAfterLoss extends BuiltInRule {
         Map<Node, List<? extends Resource>> homeless = new LinkedHashMap<>();
         nodes.forEach(lost -> {
             List<? extends Resource> without =
-                    CapacityShortage.of(facts).after(facts.failureDomains().outage(List.of(lost.machine().orElse(lost.element()))));
+                    CapacityShortage.of(facts).after(FailureDomains.of(facts).outage(List.of(lost.machine().orElse(lost.element()))));
             if (!without.isEmpty()) {
                 homeless.put(lost, without);
             }

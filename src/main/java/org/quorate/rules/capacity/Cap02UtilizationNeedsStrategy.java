@@ -3,8 +3,8 @@ package org.quorate.rules.capacity;
 import java.util.List;
 import java.util.stream.Stream;
 import org.quorate.agents.RuntimeWriters;
-import org.quorate.analysis.Capacity;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.capacity.Capacity;
 import org.quorate.finding.Severity;
 import org.quorate.model.Element;
 import org.quorate.model.Primitive;
@@ -23,7 +23,7 @@ final class Cap02UtilizationNeedsStrategy extends BuiltInRule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        if (facts.capacity().isHeeded()) {
+        if (Capacity.of(facts).isHeeded()) {
             return Stream.empty();
         }
         List<Primitive> demanding = facts.resources().all().filter(Primitive.class::isInstance).map(Primitive.class::cast)

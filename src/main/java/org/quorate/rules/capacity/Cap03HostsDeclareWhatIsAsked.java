@@ -4,10 +4,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.quorate.analysis.Capacity;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.capacity.Capacity;
 import org.quorate.analysis.capacity.MeasuredCapacity;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.finding.Severity;
 import org.quorate.model.Primitive;
 import org.quorate.rules.BuiltInRule;
@@ -23,7 +23,7 @@ final class Cap03HostsDeclareWhatIsAsked extends BuiltInRule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        if (!facts.capacity().isHeeded()) {
+        if (!Capacity.of(facts).isHeeded()) {
             return Stream.empty();
         }
         PlacementTrials trials = PlacementTrials.ignoringCapacity(facts);

@@ -1,8 +1,8 @@
 package org.quorate.rules.capacity;
 
 import java.util.stream.Stream;
-import org.quorate.analysis.Capacity;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.capacity.Capacity;
 import org.quorate.model.Primitive;
 import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.GoalImpact;
@@ -18,7 +18,7 @@ final class Cap04GuestsDeclareWhatIsAsked extends BuiltInRule {
     @Override
     public Stream<Problem> check(Facts facts) {
         PlacementTrials trials = PlacementTrials.ignoringCapacity(facts);
-        return facts.capacity().isHeeded() ? facts.resources().all().filter(Primitive.class::isInstance).map(Primitive.class::cast)
+        return Capacity.of(facts).isHeeded() ? facts.resources().all().filter(Primitive.class::isInstance).map(Primitive.class::cast)
                 .filter(primitive -> !primitive.utilization().isEmpty()).flatMap(primitive -> lacking(facts, trials, primitive))
                 : Stream.empty();
     }

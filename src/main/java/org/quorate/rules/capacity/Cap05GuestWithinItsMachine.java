@@ -2,9 +2,9 @@ package org.quorate.rules.capacity;
 
 import java.util.Map;
 import java.util.stream.Stream;
-import org.quorate.analysis.Capacity;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.capacity.Capacity;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.model.Primitive;
 import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;

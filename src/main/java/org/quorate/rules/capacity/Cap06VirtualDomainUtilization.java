@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.quorate.analysis.Capacity;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.capacity.Capacity;
 import org.quorate.analysis.capacity.MeasuredCapacity;
 import org.quorate.analysis.capacity.MeasuredCapacity.Reading;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Primitive;
@@ -27,7 +27,7 @@ final class Cap06VirtualDomainUtilization extends BuiltInRule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        List<Primitive> writing = facts.capacity().isHeeded() ? AutomaticUtilization.writers(facts) : List.of();
+        List<Primitive> writing = Capacity.of(facts).isHeeded() ? AutomaticUtilization.writers(facts) : List.of();
         PlacementTrials trials = PlacementTrials.ignoringCapacity(facts);
         MeasuredCapacity measured = new MeasuredCapacity(facts, trials::startNodes);
         return facts.nodes().clusterNodes().stream().flatMap(node -> lacking(facts, trials, measured, node, writing).stream());

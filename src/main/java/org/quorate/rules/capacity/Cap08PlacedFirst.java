@@ -2,8 +2,8 @@ package org.quorate.rules.capacity;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.quorate.analysis.Capacity;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.capacity.Capacity;
 import org.quorate.model.Design;
 import org.quorate.model.Resource;
 import org.quorate.model.edit.Edit;
@@ -25,7 +25,7 @@ final class Cap08PlacedFirst extends BuiltInRule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        if (!facts.capacity().isHeeded() || facts.resources().all().anyMatch(resource -> Capacity.priority(resource) != 0)) {
+        if (!Capacity.of(facts).isHeeded() || facts.resources().all().anyMatch(resource -> Capacity.priority(resource) != 0)) {
             return Stream.empty();
         }
         List<Resource> homeless = Placement.estimate(facts).idle().stream().filter(idle -> idle.reason() == Reason.CAPACITY)

@@ -3,6 +3,7 @@ package org.quorate.rules.capacity;
 import java.util.List;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.capacity.Capacity;
 import org.quorate.model.CibBoolean;
 import org.quorate.model.Numbers;
 import org.quorate.model.Primitive;
@@ -22,7 +23,8 @@ final class Cap09MigrationStorm extends BuiltInRule {
     @Override
     public Stream<Problem> check(Facts facts) {
         long limit = facts.topology().cluster().property("migration-limit").flatMap(Numbers::integer).orElse(-1);
-        List<Primitive> migrating = facts.capacity().vms().filter(vm -> vm.meta("allow-migrate").filter(CibBoolean::isTrue).isPresent()).toList();
+        List<Primitive> migrating = Capacity.of(facts).vms()
+                .filter(vm -> vm.meta("allow-migrate").filter(CibBoolean::isTrue).isPresent()).toList();
         int hosts = facts.nodes().clusterNodes().size();
         if (limit > 0 || hosts == 0 || migrating.size() <= MANY * hosts) {
             return Stream.empty();

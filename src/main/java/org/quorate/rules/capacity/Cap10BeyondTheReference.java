@@ -2,7 +2,7 @@ package org.quorate.rules.capacity;
 
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.finding.Trait;
 import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;

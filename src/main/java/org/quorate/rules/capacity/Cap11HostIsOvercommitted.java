@@ -11,7 +11,8 @@ import java.util.function.BiConsumer;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.capacity.Capacity;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
@@ -37,7 +38,8 @@ final class Cap11HostIsOvercommitted extends BuiltInRule {
         List<String> unsized = carried(facts).entrySet().stream().filter(each -> each.getKey().memory().isPresent())
                 .flatMap(each -> each.getValue().stream()).filter(vm -> vm.memory().isEmpty()).map(Element::name).sorted().toList();
         return unsized.isEmpty() || check(facts).findAny().isPresent() ? Optional.empty()
-                : facts.capacity().unsizedText().or(() -> Optional.of("The memory of %s is unknown.".formatted(Names.listed(unsized, 3))));
+                : Capacity.of(facts).unsizedText().or(() -> Optional.of("The memory of %s is unknown.".formatted(Names.listed(unsized,
+                        3))));
     }
 
     @Override
@@ -54,7 +56,7 @@ final class Cap11HostIsOvercommitted extends BuiltInRule {
         BiConsumer<Optional<ElementId>, VirtualMachine> add = (id, vm) -> facts.topology().find(id, Host.class)
                 .ifPresent(host -> carried.computeIfAbsent(host, _ -> new ArrayList<>()).add(vm));
         Set<ElementId> managed = new HashSet<>();
-        facts.capacity().vms().forEach(resource -> facts.topology().find(resource.machine(), VirtualMachine.class)
+        Capacity.of(facts).vms().forEach(resource -> facts.topology().find(resource.machine(), VirtualMachine.class)
                 .filter(vm -> managed.add(vm.id())).ifPresent(vm -> add
                         .accept(Placement.estimate(facts).node(resource.name()).flatMap(facts.nodes()::find).flatMap(Node::machine),
                                 vm)));

@@ -5,9 +5,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FailureDomain;
-import org.quorate.analysis.Outage;
-import org.quorate.analysis.Votes;
+import org.quorate.analysis.domains.FailureDomain;
+import org.quorate.analysis.domains.FailureDomains;
+import org.quorate.analysis.paths.Members;
+import org.quorate.analysis.paths.Outage;
+import org.quorate.analysis.votes.Votes;
 import org.quorate.finding.Severity;
 import org.quorate.finding.Trait;
 import org.quorate.model.FailureKind;
@@ -36,7 +38,7 @@ final class Dom01QuorumSurvivesDomain extends BuiltInRule implements Requirement
 
     @Override
     public Optional<String> missing(Facts facts) {
-        return facts.failureDomains().all().stream().allMatch(domain -> domain.kind() == FailureDomain.Kind.HOST)
+        return FailureDomains.of(facts).all().stream().allMatch(domain -> domain.kind() == FailureDomain.Kind.HOST)
                 ? Optional.of("The design does not specify the sites, racks, power feeds and switches of the hosts.") : Optional.empty();
     }
 
@@ -44,7 +46,7 @@ final class Dom01QuorumSurvivesDomain extends BuiltInRule implements Requirement
     public Stream<Problem> check(Facts facts, Requirements required) {
         QuorumOutlook outlook = QuorumOutlook.of(facts);
         boolean needsSites = required.mustSurvive(FailureKind.SITE);
-        return facts.nodes().clusterNodes().size() < 2 ? Stream.empty() : DomainProblem.merged(facts.failureDomains().withSiteLinks()
+        return facts.nodes().clusterNodes().size() < 2 ? Stream.empty() : DomainProblem.merged(FailureDomains.of(facts).withSiteLinks()
                 .stream().filter(domain -> isShared(facts, domain, needsSites))
                 .flatMap(domain -> problem(facts, outlook, domain).map(problem -> new DomainProblem(domain, problem))));
     }
@@ -60,18 +62,18 @@ final class Dom01QuorumSurvivesDomain extends BuiltInRule implements Requirement
     }
 
     private static boolean hasNodesElsewhere(Facts facts, FailureDomain domain) {
-        Outage outage = facts.failureDomains().outage(domain);
+        Outage outage = FailureDomains.of(facts).outage(domain);
         return facts.nodes().clusterNodes().stream().anyMatch(node -> node.machine().map(outage::works).orElse(true));
     }
 
     private static Stream<Problem> problem(Facts facts, QuorumOutlook outlook, FailureDomain domain) {
         Votes votes = facts.votes();
-        Outage outage = facts.failureDomains().outage(domain);
+        Outage outage = FailureDomains.of(facts).outage(domain);
         VoteState after = outlook.after(outage);
         if (after.isQuorate()) {
             return Stream.empty();
         }
-        String impact = facts.members().alive(outage.numbers()).isEmpty() ? "all cluster nodes are down"
+        String impact = Members.of(facts).alive(outage.numbers()).isEmpty() ? "all cluster nodes are down"
                 : "the cluster loses quorum: the largest partition has %s (%d required)"
                         .formatted(Count.of(left(after), "vote"), votes.quorum());
         Problem problem = Problem.of("If %s fails, %s.".formatted(domain, impact), domain.element())
@@ -96,10 +98,11 @@ final class Dom01QuorumSurvivesDomain extends BuiltInRule implements Requirement
     }
 
     private static List<String> cutOffQuorumDevice(Facts facts, Outage outage) {
-        BitSet cutOff = facts.members().alive(outage.numbers());
-        cutOff.andNot(facts.members().toQnetd(cutOff, outage));
+        BitSet cutOff = Members.of(facts).alive(outage.numbers());
+        cutOff.andNot(Members.of(facts).toQnetd(cutOff, outage));
         return facts.topology().quorumDevice().filter(_ -> !cutOff.isEmpty()).stream()
-                .map(device -> "%s cannot reach quorum device %s then.".formatted(Ranges.of(facts.members().names(cutOff)), device.name())).toList();
+                .map(device -> "%s cannot reach quorum device %s then.".formatted(Ranges.of(Members.of(facts).names(cutOff)),
+                device.name())).toList();
     }
 
     private static int left(VoteState after) {

@@ -6,12 +6,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FailureDomain;
-import org.quorate.analysis.FenceAvailability;
-import org.quorate.analysis.FencingMatrix;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Outage;
-import org.quorate.analysis.Verdict;
+import org.quorate.analysis.domains.FailureDomain;
+import org.quorate.analysis.domains.FailureDomains;
+import org.quorate.analysis.fencing.availability.FenceAvailability;
+import org.quorate.analysis.fencing.availability.FencingMatrix;
+import org.quorate.analysis.fencing.availability.Verdict;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.FaultTree;
+import org.quorate.analysis.paths.Links;
+import org.quorate.analysis.paths.Outage;
 import org.quorate.finding.Trait;
 import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
@@ -41,11 +44,11 @@ final class Dom02SurvivorsCanFence extends BuiltInRule implements OutageRule {
         Optional<String> missing = hasOnlyHosts(facts)
                 ? Optional.of("The design does not specify the sites, racks, power feeds and switches of the hosts.") : unconfirmed(facts);
         return missing.filter(_ -> !facts.fencing().isEnabled()
-                || facts.failureDomains().withSiteLinks().stream().allMatch(domain -> stuck(facts, domain).isEmpty()));
+                || FailureDomains.of(facts).withSiteLinks().stream().allMatch(domain -> stuck(facts, domain).isEmpty()));
     }
 
     private static boolean hasOnlyHosts(Facts facts) {
-        return facts.failureDomains().all().stream().allMatch(domain -> domain.kind() == FailureDomain.Kind.HOST);
+        return FailureDomains.of(facts).all().stream().allMatch(domain -> domain.kind() == FailureDomain.Kind.HOST);
     }
 
     /// Names a failure after which only devices with unknown targets are left to fence a node.
@@ -53,13 +56,13 @@ final class Dom02SurvivorsCanFence extends BuiltInRule implements OutageRule {
         if (facts.nodes().all().stream().noneMatch(node -> hasDeviceWithUnknownTargets(facts, node))) {
             return Optional.empty();
         }
-        List<Node> open = facts.fencingMatrix().byDevice()
+        List<Node> open = FencingMatrix.of(facts).byDevice()
                 .filter(row -> row.enabled() && row.possible().stream().anyMatch(way -> way.verdict().has(Verdict.Cause.TARGETS_UNKNOWN)))
                 .map(FencingMatrix.ByDevice::node).toList();
-        return open.stream().flatMap(node -> facts.failureDomains().all().stream().filter(domain -> {
-            Outage outage = facts.failureDomains().outage(domain);
+        return open.stream().flatMap(node -> FailureDomains.of(facts).all().stream().filter(domain -> {
+            Outage outage = FailureDomains.of(facts).outage(domain);
             return !outage.works(node) && facts.nodes().clusterNodes().stream().anyMatch(outage::works)
-                    && !facts.fenceAvailability().canCertainlyFence(node, outage);
+                    && !FenceAvailability.of(facts).canCertainlyFence(node, outage);
         }).map(domain -> "It is unknown whether %s can be fenced if %s fails: the remaining fence devices list no targets."
                 .formatted(node.name(), domain))).findFirst();
     }
@@ -73,7 +76,7 @@ final class Dom02SurvivorsCanFence extends BuiltInRule implements OutageRule {
     public Stream<Problem> check(Facts facts) {
         Map<FailureDomain, List<Node>> stuck = new LinkedHashMap<>();
         if (facts.fencing().isEnabled()) {
-            facts.failureDomains().withSiteLinks().forEach(domain -> stuck.put(domain, stuck(facts, domain)));
+            FailureDomains.of(facts).withSiteLinks().forEach(domain -> stuck.put(domain, stuck(facts, domain)));
         }
         stuck.values().removeIf(List::isEmpty);
         return DomainProblem.merged(stuck.entrySet().stream()
@@ -81,7 +84,7 @@ final class Dom02SurvivorsCanFence extends BuiltInRule implements OutageRule {
     }
 
     private static Problem problem(Facts facts, FailureDomain domain, List<Node> stuck) {
-        Outage outage = facts.failureDomains().outage(domain);
+        Outage outage = FailureDomains.of(facts).outage(domain);
         Problem problem = Problem.of("If %s fails, %s cannot be fenced."
                         .formatted(domain, Ranges.ifMany(stuck.stream().map(Node::name).toList())),
                 Stream.concat(Stream.of(domain.element()), stuck.stream().map(Node::element)).toList())
@@ -93,19 +96,19 @@ final class Dom02SurvivorsCanFence extends BuiltInRule implements OutageRule {
 
     /// Other rules report a loss of quorum, and nodes that can never be fenced.
     private static List<Node> stuck(Facts facts, FailureDomain domain) {
-        Outage outage = facts.failureDomains().outage(domain);
+        Outage outage = FailureDomains.of(facts).outage(domain);
         if (!needsPrediction(facts, outage)) {
             return List.of();
         }
         FencingPlan plan = WhatIf.planAfter(facts, outage);
         return plan.duties().stream().filter(duty -> plan.isQuorate() && duty.isLost() && !duty.outlook().possible())
-                .map(FencingPlan.Duty::target).filter(facts.fenceAvailability()::canFence)
+                .map(FencingPlan.Duty::target).filter(FenceAvailability.of(facts)::canFence)
                 .filter(node -> !isAlwaysApart(facts, node)).toList();
     }
 
     /// NET-22 reports a cluster node that is cut off without any failure.
     private static boolean isAlwaysApart(Facts facts, Node node) {
-        return node.isClusterNode() && facts.links().partitions(facts.faultTree().outage(List.of()), facts.votes()).stream().skip(1)
+        return node.isClusterNode() && Links.of(facts).partitions(FaultTree.of(facts).outage(List.of()), facts.votes()).stream().skip(1)
                 .anyMatch(partition -> partition.contains(node));
     }
 
@@ -113,7 +116,7 @@ final class Dom02SurvivorsCanFence extends BuiltInRule implements OutageRule {
     private static boolean needsPrediction(Facts facts, Outage outage) {
         List<Node> members = facts.nodes().clusterNodes();
         List<Node> remotes = RemotesAtRisk.after(facts, outage);
-        FenceAvailability withoutResources = facts.fenceAvailability().withPlacement(Map.of());
+        FenceAvailability withoutResources = FenceAvailability.of(facts).withPlacement(Map.of());
         return QuorumOutlook.of(facts).after(outage).partitions().stream()
                 .filter(partition -> partition.members().getFirst().quorate() || QuorumLoss.of(facts) == QuorumLoss.IGNORE)
                 .map(partition -> members.stream().filter(node -> partition.nodes().contains(node.name())).toList())

@@ -7,8 +7,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FailureDomain;
-import org.quorate.analysis.Outage;
+import org.quorate.analysis.domains.FailureDomain;
+import org.quorate.analysis.domains.FailureDomains;
+import org.quorate.analysis.fencing.availability.FenceAvailability;
+import org.quorate.analysis.paths.Outage;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
 import org.quorate.finding.Trait;
@@ -36,18 +38,18 @@ final class Dom03TwoSitesNeedThird extends BuiltInRule implements RequirementRul
 
     @Override
     public Optional<String> missing(Facts facts) {
-        return facts.failureDomains().of(FailureDomain.Kind.SITE).findAny().isPresent() ? Optional.empty()
+        return FailureDomains.of(facts).of(FailureDomain.Kind.SITE).findAny().isPresent() ? Optional.empty()
                 : Optional.of("The design does not specify the sites of the hosts.");
     }
 
     @Override
     public Stream<Problem> check(Facts facts, Requirements required) {
         Map<FailureDomain, Integer> votes = new LinkedHashMap<>();
-        facts.nodes().clusterNodes().forEach(node -> node.machine().flatMap(facts.failureDomains()::site)
+        facts.nodes().clusterNodes().forEach(node -> node.machine().flatMap(FailureDomains.of(facts)::site)
                 .ifPresent(site -> votes.merge(site, facts.votes().nodes().getOrDefault(node.name(), 0), Integer::sum)));
         boolean even = votes.size() == 2 && Set.copyOf(votes.values()).size() == 1;
         boolean arbiter = facts.topology().quorumDevice().filter(device -> votes.keySet().stream()
-                .allMatch(site -> facts.failureDomains().outage(site).works(device.id()))).isPresent();
+                .allMatch(site -> FailureDomains.of(facts).outage(site).works(device.id()))).isPresent();
         if (!even || arbiter || votes.keySet().stream().allMatch(site -> survives(facts, site))) {
             return Stream.empty();
         }
@@ -71,8 +73,8 @@ final class Dom03TwoSitesNeedThird extends BuiltInRule implements RequirementRul
 
     /// With `two_node`, either node keeps quorum. That helps only if it can fence the other site, as through a cloud's API.
     private static boolean survives(Facts facts, FailureDomain site) {
-        Outage outage = facts.failureDomains().outage(site);
+        Outage outage = FailureDomains.of(facts).outage(site);
         return QuorumOutlook.of(facts).after(outage).isQuorate() && facts.nodes().clusterNodes().stream()
-                .allMatch(node -> outage.works(node) || facts.fenceAvailability().canFence(node, outage));
+                .allMatch(node -> outage.works(node) || FenceAvailability.of(facts).canFence(node, outage));
     }
 }

@@ -7,8 +7,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Lazy;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.domains.FailureDomains;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.work.Lazy;
 import org.quorate.model.Primitive;
 import org.quorate.model.Score;
 import org.quorate.model.edit.Edit;
@@ -44,7 +45,8 @@ final class Dom05ReplicasOnDifferentHosts extends BuiltInRule {
         List<Node> all = facts.nodes().clusterNodes();
         return Stream.concat(
                 all.stream().filter(lost -> outlook.afterLossOf(List.of(lost.name())).isQuorate()).map(lost -> all.stream().filter(node -> node != lost)),
-                facts.failureDomains().all().stream().map(facts.failureDomains()::outage).filter(outage -> outlook.after(outage).isQuorate())
+                FailureDomains.of(facts).all().stream().map(FailureDomains.of(facts)::outage)
+                        .filter(outage -> outlook.after(outage).isQuorate())
                         .map(outage -> all.stream().filter(outage::works)))
                 .map(left -> left.collect(Collectors.toSet())).distinct().toList();
     }

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FailureDomain;
+import org.quorate.analysis.domains.FailureDomain;
 import org.quorate.model.Primitive;
 import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.MissingData;

@@ -3,8 +3,10 @@ package org.quorate.rules.domains;
 import java.util.List;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FailureDomain;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.capacity.Capacity;
+import org.quorate.analysis.domains.FailureDomain;
+import org.quorate.analysis.domains.FailureDomains;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.finding.Trait;
 import org.quorate.model.Primitive;
 import org.quorate.rules.BuiltInRule;
@@ -19,7 +21,7 @@ final class Dom07HostsInSeveralDomains extends BuiltInRule implements OutageRule
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        return facts.nodes().clusterNodes().size() < 2 ? Stream.empty() : facts.capacity().vms().flatMap(vm -> problem(facts, vm));
+        return facts.nodes().clusterNodes().size() < 2 ? Stream.empty() : Capacity.of(facts).vms().flatMap(vm -> problem(facts, vm));
     }
 
     private static Stream<Problem> problem(Facts facts, Primitive vm) {
@@ -33,7 +35,7 @@ final class Dom07HostsInSeveralDomains extends BuiltInRule implements OutageRule
             return Stream.of(Problem.of(limit.formatted(vm.name(), "on " + hosts.getFirst().name()), vm.id(), hosts.getFirst().element())
                     .because(impact.formatted("that node")));
         }
-        return facts.failureDomains().all().stream()
+        return FailureDomains.of(facts).all().stream()
                 .filter(domain -> domain.kind() == FailureDomain.Kind.SITE || domain.kind() == FailureDomain.Kind.RACK)
                 .filter(domain -> !hosts.isEmpty() && within(domain, hosts) && !within(domain, facts.nodes().clusterNodes())).limit(1)
                 .map(domain -> Problem.of(limit.formatted(vm.name(), "in " + domain), vm.id(), domain.element())

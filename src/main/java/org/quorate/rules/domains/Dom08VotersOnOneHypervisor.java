@@ -3,9 +3,10 @@ package org.quorate.rules.domains;
 import java.util.List;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FailureDomain;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Outage;
+import org.quorate.analysis.domains.FailureDomain;
+import org.quorate.analysis.domains.FailureDomains;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.Outage;
 import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
@@ -24,11 +25,11 @@ final class Dom08VotersOnOneHypervisor extends BuiltInRule {
     @Override
     public Stream<Problem> check(Facts facts) {
         QuorumOutlook outlook = QuorumOutlook.of(facts);
-        return facts.failureDomains().of(FailureDomain.Kind.HOST).flatMap(host -> problem(facts, outlook, host));
+        return FailureDomains.of(facts).of(FailureDomain.Kind.HOST).flatMap(host -> problem(facts, outlook, host));
     }
 
     private static Stream<Problem> problem(Facts facts, QuorumOutlook outlook, FailureDomain host) {
-        Outage outage = facts.failureDomains().outage(host);
+        Outage outage = FailureDomains.of(facts).outage(host);
         List<Node> lost = facts.nodes().clusterNodes().stream().filter(node -> !outage.works(node)).toList();
         if (lost.size() < 2) {
             return Stream.empty();

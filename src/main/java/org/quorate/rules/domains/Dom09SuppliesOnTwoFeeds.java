@@ -3,9 +3,10 @@ package org.quorate.rules.domains;
 import java.util.List;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FailureDomain;
-import org.quorate.analysis.Lazy;
-import org.quorate.analysis.Outage;
+import org.quorate.analysis.domains.FailureDomain;
+import org.quorate.analysis.domains.FailureDomains;
+import org.quorate.analysis.paths.Outage;
+import org.quorate.analysis.work.Lazy;
 import org.quorate.finding.Severity;
 import org.quorate.model.Host;
 import org.quorate.model.Pdu;
@@ -52,7 +53,7 @@ final class Dom09SuppliesOnTwoFeeds extends BuiltInRule {
 
     private static Stream<Problem> onOneFeed(Facts facts) {
         Lazy<List<FailureDomain>> sources = new Lazy<>(
-                () -> Stream.of(FailureDomain.Kind.FEED, FailureDomain.Kind.PDU).flatMap(facts.failureDomains()::of).toList());
+                () -> Stream.of(FailureDomain.Kind.FEED, FailureDomain.Kind.PDU).flatMap(FailureDomains.of(facts)::of).toList());
         Lazy<PowerSources> others = new Lazy<>(() -> new PowerSources(facts));
         return facts.topology().all(Host.class).filter(host -> host.supplies().size() > 1)
                 .flatMap(host -> sources.get().stream().filter(domain -> domain.machines().contains(host.id())).limit(1)
@@ -64,7 +65,7 @@ final class Dom09SuppliesOnTwoFeeds extends BuiltInRule {
 
     /// Moves the last supply, with its fencing, to a source beside the host that outlives the domain.
     private static Problem moved(Facts facts, PowerSources sources, Host host, FailureDomain domain, Problem problem) {
-        Outage outage = facts.failureDomains().outage(domain);
+        Outage outage = FailureDomains.of(facts).outage(domain);
         int last = host.supplies().size() - 1;
         return sources.independent(host, outage::works).map(source -> {
             String label = "Connect power supply %d of %s to %s".formatted(last + 1, host.name(), source.name());

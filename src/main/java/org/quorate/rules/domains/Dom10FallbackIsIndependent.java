@@ -4,10 +4,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FailureDomain;
-import org.quorate.analysis.FenceAgent;
-import org.quorate.analysis.Lazy;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.domains.FailureDomain;
+import org.quorate.analysis.domains.FailureDomains;
+import org.quorate.analysis.fencing.FenceAgent;
+import org.quorate.analysis.fencing.availability.FenceAvailability;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.work.Lazy;
 import org.quorate.finding.Trait;
 import org.quorate.model.FencingLevel;
 import org.quorate.rules.BuiltInRule;
@@ -52,14 +54,14 @@ final class Dom10FallbackIsIndependent extends BuiltInRule {
     }
 
     private static List<FailureDomain> infrastructure(Facts facts) {
-        return facts.failureDomains().withSiteLinks().reversed().stream().filter(domain -> switch (domain.kind()) {
+        return FailureDomains.of(facts).withSiteLinks().reversed().stream().filter(domain -> switch (domain.kind()) {
             case NETWORK, SWITCH, FEED, PDU, SITE_LINK -> true;
             case SITE, RACK, STORAGE, HOST -> false;
         }).toList();
     }
 
     private static Optional<Dependency> dependency(Facts facts, Node node, List<FailureDomain> domains) {
-        return domains.stream().filter(domain -> facts.fenceAvailability().losesFencing(node, facts.failureDomains().outage(domain)))
+        return domains.stream().filter(domain -> FenceAvailability.of(facts).losesFencing(node, FailureDomains.of(facts).outage(domain)))
                 .findFirst().map(domain -> new Dependency(node, domain));
     }
 }

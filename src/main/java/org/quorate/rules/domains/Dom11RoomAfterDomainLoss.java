@@ -3,10 +3,11 @@ package org.quorate.rules.domains;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.quorate.analysis.Capacity;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FailureDomain;
-import org.quorate.analysis.Outage;
+import org.quorate.analysis.capacity.Capacity;
+import org.quorate.analysis.domains.FailureDomain;
+import org.quorate.analysis.domains.FailureDomains;
+import org.quorate.analysis.paths.Outage;
 import org.quorate.finding.Severity;
 import org.quorate.finding.Trait;
 import org.quorate.model.Element;
@@ -40,13 +41,13 @@ final class Dom11RoomAfterDomainLoss extends BuiltInRule implements OutageRule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        return DomainProblem.merged(facts.failureDomains().all().stream().filter(domain -> domain.kind() != FailureDomain.Kind.HOST)
+        return DomainProblem.merged(FailureDomains.of(facts).all().stream().filter(domain -> domain.kind() != FailureDomain.Kind.HOST)
                 .flatMap(domain -> problem(facts, domain).map(problem -> new DomainProblem(domain, problem))));
     }
 
     /// only domains that take several hosts and leave some: a single host is the concern of CAP-01
     private static Stream<Problem> problem(Facts facts, FailureDomain domain) {
-        Outage outage = facts.failureDomains().outage(domain);
+        Outage outage = FailureDomains.of(facts).outage(domain);
         long lost = facts.nodes().clusterNodes().stream().filter(node -> !outage.works(node)).count();
         List<? extends Resource> homeless = lost < 2 ? List.of() : CapacityShortage.of(facts).after(outage);
         if (homeless.isEmpty()) {

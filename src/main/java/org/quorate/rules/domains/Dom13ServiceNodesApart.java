@@ -5,8 +5,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FailureDomain;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.capacity.Capacity;
+import org.quorate.analysis.domains.FailureDomain;
+import org.quorate.analysis.domains.FailureDomains;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.finding.Trait;
 import org.quorate.model.ElementId;
 import org.quorate.model.Primitive;
@@ -30,8 +32,8 @@ final class Dom13ServiceNodesApart extends BuiltInRule implements OutageRule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        List<FailureDomain> racks = facts.failureDomains().of(FailureDomain.Kind.RACK).toList();
-        if (racks.size() < 2 && facts.failureDomains().of(FailureDomain.Kind.SWITCH).count() < 2) {
+        List<FailureDomain> racks = FailureDomains.of(facts).of(FailureDomain.Kind.RACK).toList();
+        if (racks.size() < 2 && FailureDomains.of(facts).of(FailureDomain.Kind.SWITCH).count() < 2) {
             return Stream.empty();
         }
         SharedSwitches switches = new SharedSwitches(facts);
@@ -43,7 +45,7 @@ final class Dom13ServiceNodesApart extends BuiltInRule implements OutageRule {
             }
             List<FailureDomain> shared = new ArrayList<>();
             rack(facts, racks, unit.resource(), nodes).ifPresent(shared::add);
-            switches.of(unit.resource(), nodes).forEach(id -> facts.failureDomains().find(id).ifPresent(shared::add));
+            switches.of(unit.resource(), nodes).forEach(id -> FailureDomains.of(facts).find(id).ifPresent(shared::add));
             if (!shared.isEmpty()) {
                 all.add(new Confined(unit.resource(), nodes, shared));
             }
@@ -57,7 +59,7 @@ final class Dom13ServiceNodesApart extends BuiltInRule implements OutageRule {
             return common;
         }
         List<Primitive> members = facts.resources().primitives(service).toList();
-        boolean isVm = facts.capacity().vms().anyMatch(members::contains);
+        boolean isVm = Capacity.of(facts).vms().anyMatch(members::contains);
         return common.filter(rack -> !isVm && !holds(rack, facts.nodes().clusterNodes()));
     }
 

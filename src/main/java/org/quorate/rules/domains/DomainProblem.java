@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.quorate.analysis.FailureDomain;
+import org.quorate.analysis.domains.FailureDomain;
 import org.quorate.finding.FindingTarget;
 import org.quorate.model.ElementId;
 import org.quorate.rules.Problem;

@@ -4,8 +4,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FailureDomain;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.domains.FailureDomain;
+import org.quorate.analysis.domains.FailureDomains;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
@@ -27,7 +28,7 @@ record RackSpread(Facts facts, List<FailureDomain> racks) {
 
     static RackSpread of(Facts facts) {
         return new RackSpread(facts,
-                facts.failureDomains().of(FailureDomain.Kind.RACK).filter(rack -> !rack.machines().isEmpty()).toList());
+                FailureDomains.of(facts).of(FailureDomain.Kind.RACK).filter(rack -> !rack.machines().isEmpty()).toList());
     }
 
     /// Returns a rack in which two machines can run on different hosts, unless the machines of their service are already spread.

@@ -8,12 +8,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
-import org.quorate.analysis.Attachment;
-import org.quorate.analysis.Endpoint;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Flow;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.PortSwitches;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.Attachment;
+import org.quorate.analysis.paths.Endpoint;
+import org.quorate.analysis.paths.Endpoints;
+import org.quorate.analysis.paths.Flow;
+import org.quorate.analysis.paths.Flows;
+import org.quorate.analysis.paths.Links;
 import org.quorate.model.ElementId;
 import org.quorate.model.Port;
 import org.quorate.model.Primitive;
@@ -30,14 +32,14 @@ final class SharedSwitches {
 
     SharedSwitches(Facts facts) {
         this.facts = facts;
-        linkNetworks = IntStream.range(0, facts.links().count()).boxed().flatMap(link -> facts.links().network(link).stream()).toList();
+        linkNetworks = IntStream.range(0, Links.of(facts).count()).boxed().flatMap(link -> Links.of(facts).network(link).stream()).toList();
         facts.remotes().forEach(remote -> remoteAddresses.put(remote.node(), remote.writtenAddress().orElse(remote.node().name())));
     }
 
     Set<ElementId> of(Resource service, List<Node> nodes) {
         Set<ElementId> shared = new LinkedHashSet<>();
         for (ElementId network : networks(service, nodes.getFirst())) {
-            common(nodes, node -> only(node, facts.endpoints().of(node).on(network).attachments())).ifPresent(shared::add);
+            common(nodes, node -> only(node, Endpoints.of(facts).of(node).on(network).attachments())).ifPresent(shared::add);
         }
         common(nodes, this::toCluster).ifPresent(shared::add);
         if (!shared.isEmpty() && nodes.stream().allMatch(Node::isClusterNode)) {
@@ -50,7 +52,7 @@ final class SharedSwitches {
     private Set<ElementId> networks(Resource service, Node node) {
         Set<ElementId> networks = new LinkedHashSet<>();
         for (Primitive member : facts.resources().primitives(service).toList()) {
-            for (Flow flow : facts.flows().of(member, node)) {
+            for (Flow flow : Flows.of(facts).of(member, node)) {
                 List<ElementId> used = flow.destinations().stream().flatMap(end -> end.attachments().stream()).map(Attachment::network)
                         .distinct().toList();
                 if (used.size() == 1 && (flow.purpose() == Flow.Purpose.STORAGE || flow.purpose() == Flow.Purpose.CLIENTS)) {
@@ -72,12 +74,12 @@ final class SharedSwitches {
 
     /// Empty: not known.
     private List<Attachment> clusterPorts(Node node) {
-        Endpoint whole = facts.endpoints().of(node);
+        Endpoint whole = Endpoints.of(facts).of(node);
         String address = remoteAddresses.get(node);
         if (address != null) {
-            return facts.endpoints().at(whole, address).attachments();
+            return Endpoints.of(facts).at(whole, address).attachments();
         }
-        boolean areLinksKnown = linkNetworks.size() == facts.links().count();
+        boolean areLinksKnown = linkNetworks.size() == Links.of(facts).count();
         return whole.attachments().stream().filter(each -> areLinksKnown && linkNetworks.contains(each.network())).toList();
     }
 
@@ -87,9 +89,9 @@ final class SharedSwitches {
             return Optional.empty();
         }
         ElementId device = used.getFirst().orElseThrow();
-        ElementId owner = facts.endpoints().of(node).host().or(node::machine).orElse(node.element());
+        ElementId owner = Endpoints.of(facts).of(node).host().or(node::machine).orElse(node.element());
         boolean hasAlternative = ports.stream().map(each -> new Port(each.network(), Optional.empty(), Optional.empty()))
-                .flatMap(port -> PortSwitches.candidates(facts, owner, port).stream()).anyMatch(other -> !other.equals(device));
+                .flatMap(port -> facts.portSwitches().candidates(owner, port).stream()).anyMatch(other -> !other.equals(device));
         return hasAlternative ? Optional.of(device) : Optional.empty();
     }
 }

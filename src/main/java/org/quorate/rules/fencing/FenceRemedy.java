@@ -6,10 +6,10 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceAgent;
-import org.quorate.analysis.FenceDevice;
-import org.quorate.analysis.Fencing;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.fencing.FenceAgent;
+import org.quorate.analysis.fencing.FenceDevice;
+import org.quorate.analysis.fencing.Fencing;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.fencing.FenceDevices;
 import org.quorate.fencing.FencingDraft;
 import org.quorate.fencing.Outlets;
@@ -51,7 +51,8 @@ public final class FenceRemedy {
         return node.kind() != Node.Kind.GUEST && !device.agent().isLastResort() && (node.isClusterNode() || device.agent() != FenceAgent.FABRIC)
                 && facts.fencing().covering(node.name()).allMatch(each -> each.agent().isLastResort())
                 && facts.fencing().devices().stream().anyMatch(each -> !each.equals(device) && each.agent() == device.agent())
-                && facts.topology().find(node.machine(), Host.class).filter(host -> facts.fencePaths().wiring().misses(device, name, host)).isEmpty();
+                && facts.topology().find(node.machine(), Host.class)
+                .filter(host -> facts.fenceWiring().misses(device, name, host)).isEmpty();
     }
 
     /// Whether a node has further levels, and all of them are last resorts.
@@ -91,7 +92,7 @@ public final class FenceRemedy {
     public static List<Edit> cover(Facts facts, Node node) {
         Stream<Edit> lists = facts.fencing().devices().stream().filter(device -> device.enabled() && takesNames(device, node))
                 .flatMap(device -> TargetRemedy.add(device, node.name()).stream()).map(edit -> edit.completed(FencingBuilder::complete));
-        Optional<String> address = facts.fencePaths().wiring().controllerAddress(node)
+        Optional<String> address = facts.fenceWiring().controllerAddress(node)
                 .filter(free -> facts.fencing().devices().stream().noneMatch(device -> device.address().filter(free::equals).isPresent()));
         Stream<Edit> copies = facts.fencing().devices().stream()
                 .filter(device -> device.agent() == FenceAgent.CONTROLLER && device.enabled() && device.targets().size() == 1)
@@ -106,7 +107,7 @@ public final class FenceRemedy {
     private static boolean hasMappedOutlet(Facts facts, Node node) {
         Host host = facts.topology().find(node.machine(), Host.class).orElseThrow();
         for (FenceDevice device : facts.fencing().devices()) {
-            List<String> own = facts.fencePaths().wiring().pdu(device).map(pdu -> Outlets.on(pdu, host)).orElse(List.of());
+            List<String> own = facts.fenceWiring().pdu(device).map(pdu -> Outlets.on(pdu, host)).orElse(List.of());
             if (device.ports().values().stream().flatMap(List::stream).anyMatch(own::contains)) {
                 return true;
             }
@@ -126,7 +127,7 @@ public final class FenceRemedy {
     private static boolean hasFencingPdus(Facts facts, Node node) {
         List<Pdu> pdus = facts.topology().find(node.machine(), Host.class).map(host -> Outlets.pdusOf(host, facts.topology())).orElse(List.of());
         List<Pdu> fencing = facts.fencing().devices().stream().filter(device -> device.enabled() && device.agent() == FenceAgent.OUTLET)
-                .flatMap(device -> facts.fencePaths().wiring().pdu(device).stream()).toList();
+                .flatMap(device -> facts.fenceWiring().pdu(device).stream()).toList();
         return !pdus.isEmpty() && fencing.containsAll(pdus);
     }
 

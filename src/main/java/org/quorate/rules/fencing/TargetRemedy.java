@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.quorate.analysis.FenceDevice;
+import org.quorate.analysis.fencing.FenceDevice;
 import org.quorate.fencing.FenceTargets;
 import org.quorate.model.Primitive;
 import org.quorate.model.edit.Edit;

@@ -6,7 +6,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.paths.FaultTree;
 import org.quorate.finding.Finding;
 import org.quorate.finding.FindingId;
 import org.quorate.finding.Severity;
@@ -38,7 +39,7 @@ record ReportedCause(Facts facts, GoalCause cause) {
     Optional<FindingId> among(List<Finding> others, Rules known) {
         List<Part> parts = cause.example().trial().failure().parts();
         List<ElementId> failed = parts.stream().map(Part::element).toList();
-        Set<ElementId> down = facts.faultTree().outage(parts).dead();
+        Set<ElementId> down = FaultTree.of(facts).outage(parts).dead();
         return others.stream().filter(finding -> finding.severity() != Severity.INFO)
                 .filter(finding -> known.check(finding.rule()).filter(rule -> reports(finding, rule, down)).isPresent())
                 .min(Comparator.comparing(finding -> Collections.disjoint(finding.subjects(), failed))).map(Finding::id);

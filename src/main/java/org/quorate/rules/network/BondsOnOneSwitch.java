@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.addresses.PortBond;
+import org.quorate.analysis.interfaces.PortBond;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
 import org.quorate.model.Network;

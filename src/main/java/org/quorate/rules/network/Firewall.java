@@ -3,7 +3,7 @@ package org.quorate.rules.network;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.quorate.analysis.PortRange;
+import org.quorate.analysis.firewall.PortRange;
 import org.quorate.model.Network;
 import org.quorate.text.DataFile;
 

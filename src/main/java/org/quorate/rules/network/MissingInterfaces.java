@@ -12,9 +12,10 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.quorate.agents.Asset;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.addresses.NodeInterfaces;
-import org.quorate.analysis.addresses.Presence;
+import org.quorate.analysis.interfaces.NodeInterfaces;
+import org.quorate.analysis.interfaces.Presence;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.Endpoints;
 import org.quorate.finding.Severity;
 import org.quorate.model.ElementId;
 import org.quorate.model.Primitive;
@@ -48,7 +49,7 @@ final class MissingInterfaces {
 
     private static Problem problem(Facts facts, Primitive resource, Presence presence, List<String> nodes) {
         List<ElementId> subjects = new ArrayList<>(List.of(resource.id()));
-        facts.agent(resource).owned(Asset.ADDRESS).flatMap(address -> facts.endpoints().network(address).stream()).forEach(subjects::add);
+        facts.agent(resource).owned(Asset.ADDRESS).flatMap(address -> Endpoints.of(facts).network(address).stream()).forEach(subjects::add);
         Problem problem = Problem.of("%s can run on %s, which %s no %s.".formatted(resource.name(), Names.listed(nodes, 3),
                 Count.form(nodes.size(), "has", "have"), presence.need()), subjects).atValue(presence.need());
         if (!facts.agent(resource).attributes().isEmpty()) {

@@ -3,6 +3,7 @@ package org.quorate.rules.network;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.paths.Links;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Corosync;
 import org.quorate.rules.BuiltInRule;
@@ -29,13 +30,13 @@ final class Net01LinkLimit extends BuiltInRule {
                     .withCase("link-number").at("ring%d_addr".formatted(beyond.get().number()))
                     .because("Corosync does not start."));
         }
-        int limit = facts.links().most();
-        int count = facts.links().count();
+        int limit = Links.of(facts).most();
+        int count = Links.of(facts).count();
         if (count <= limit) {
             return Stream.empty();
         }
         Problem problem = Problem.of("The cluster has %d corosync links, but the %s transport supports at most %d."
-                .formatted(count, facts.links().transport(), limit))
+                .formatted(count, Links.of(facts).transport(), limit))
                 .withCase("link-count").at("transport");
         boolean isCorosync2 = facts.software().isCorosync2();
         if (isCorosync2 && limit == 1 && count == 2) {

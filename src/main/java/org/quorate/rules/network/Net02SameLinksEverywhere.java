@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Links;
+import org.quorate.analysis.paths.Links;
 import org.quorate.finding.Trait;
 import org.quorate.model.ClusterNode;
 import org.quorate.rules.BuiltInRule;

@@ -7,6 +7,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.address.IpAddress;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.paths.Links;
 import org.quorate.finding.Trait;
 import org.quorate.model.ClusterNode;
 import org.quorate.rules.BuiltInRule;
@@ -22,7 +23,7 @@ final class Net03OneFamilyPerLink extends BuiltInRule {
     @Override
     public Stream<Problem> check(Facts facts) {
         List<ClusterNode> nodes = facts.topology().all(ClusterNode.class).toList();
-        return IntStream.range(0, facts.links().count()).boxed().flatMap(link -> {
+        return IntStream.range(0, Links.of(facts).count()).boxed().flatMap(link -> {
             Optional<ClusterNode> v4 = first(nodes, link, address -> IpAddress.parseV4(address).isPresent());
             Optional<ClusterNode> v6 = first(nodes, link, IpAddress::isV6);
             return v4.stream().flatMap(four -> v6.stream().map(six -> Problem.of("Corosync link %d uses IPv4 on %s but IPv6 on %s."

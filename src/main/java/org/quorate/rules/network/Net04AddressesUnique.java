@@ -10,9 +10,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.quorate.analysis.Addresses;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.addresses.Addresses;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.paths.Endpoints;
+import org.quorate.analysis.paths.Flows;
 import org.quorate.finding.Severity;
 import org.quorate.finding.Trait;
 import org.quorate.model.ClusterNode;
@@ -33,7 +35,7 @@ final class Net04AddressesUnique extends BuiltInRule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        return !facts.endpoints().addressBook().hasDuplicates() ? ofCorosync(facts)
+        return !Endpoints.of(facts).addressBook().hasDuplicates() ? ofCorosync(facts)
                 : Stream.of(ofCorosync(facts), ambiguous(facts), ofPorts(facts)).flatMap(problems -> problems);
     }
 
@@ -63,7 +65,7 @@ final class Net04AddressesUnique extends BuiltInRule {
     /// A destination that has hardware was identified by `wiring` or `place`.
     private static Stream<Problem> ambiguous(Facts facts) {
         Map<String, String> users = new LinkedHashMap<>();
-        facts.flows().all().forEach(flow -> flow.destinations().stream()
+        Flows.of(facts).all().forEach(flow -> flow.destinations().stream()
                 .filter(end -> end.needs().stream().allMatch(part -> facts.topology().find(part.element(), QuorumDevice.class).isPresent()))
                 .forEach(end -> end.address().ifPresent(address -> users.putIfAbsent(address, flow.subject()))));
         return users.entrySet().stream().flatMap(each -> ambiguous(facts, each.getKey(), each.getValue()));
@@ -71,11 +73,11 @@ final class Net04AddressesUnique extends BuiltInRule {
 
     /// RES-25 reports an address that only resources share.
     private static Stream<Problem> ambiguous(Facts facts, String address, String user) {
-        List<Part> owners = facts.endpoints().addressBook().owners(address);
+        List<Part> owners = Endpoints.of(facts).addressBook().owners(address);
         if (owners.size() < 2 || owners.stream().allMatch(owner -> facts.topology().find(owner.element(), Primitive.class).isPresent())) {
             return Stream.empty();
         }
-        String names = Names.listed(owners.stream().map(owner -> facts.endpoints().of(owner).name()).toList(), 4);
+        String names = Names.listed(owners.stream().map(owner -> Endpoints.of(facts).of(owner).name()).toList(), 4);
         return Stream.of(Problem.of("%s connects to %s, which is the address of %s.".formatted(user, address, names),
                         owners.stream().map(Part::element).distinct().toList()).withCase("ambiguous").atValue(address).as(Severity.WARNING)
                 .because("Predictions assume that the destination never fails."));

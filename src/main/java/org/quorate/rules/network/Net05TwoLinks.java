@@ -7,9 +7,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceAgent;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.addresses.PortBond;
+import org.quorate.analysis.fencing.FenceAgent;
+import org.quorate.analysis.interfaces.PortBond;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.Links;
 import org.quorate.finding.Severity;
 import org.quorate.finding.Trait;
 import org.quorate.model.DirectCable;
@@ -36,7 +37,7 @@ final class Net05TwoLinks extends BuiltInRule {
 
     @Override
     public Optional<String> missing(Facts facts) {
-        return facts.links().count() == 0 ? Optional.of("The design does not specify addresses or networks for the corosync links.")
+        return Links.of(facts).count() == 0 ? Optional.of("The design does not specify addresses or networks for the corosync links.")
                 : Optional.empty();
     }
 
@@ -47,10 +48,10 @@ final class Net05TwoLinks extends BuiltInRule {
     }
 
     private static Stream<Problem> singleLink(Facts facts) {
-        if (facts.nodes().clusterNodes().size() < 2 || facts.links().count() != 1) {
+        if (facts.nodes().clusterNodes().size() < 2 || Links.of(facts).count() != 1) {
             return Stream.empty();
         }
-        Optional<Network> network = facts.topology().find(facts.links().network(0), Network.class);
+        Optional<Network> network = facts.topology().find(Links.of(facts).network(0), Network.class);
         if (network.isPresent()) {
             return unprotected(facts, network.get()).stream();
         }

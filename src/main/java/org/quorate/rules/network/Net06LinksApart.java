@@ -9,9 +9,12 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FailureDomain;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Outage;
+import org.quorate.analysis.domains.FailureDomain;
+import org.quorate.analysis.domains.FailureDomains;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.FaultTree;
+import org.quorate.analysis.paths.Links;
+import org.quorate.analysis.paths.Outage;
 import org.quorate.finding.Severity;
 import org.quorate.finding.Trait;
 import org.quorate.model.ElementId;
@@ -28,13 +31,13 @@ final class Net06LinksApart extends BuiltInRule {
 
     @Override
     public Optional<String> missing(Facts facts) {
-        boolean known = IntStream.range(0, facts.links().count()).allMatch(link -> facts.links().network(link).isPresent());
+        boolean known = IntStream.range(0, Links.of(facts).count()).allMatch(link -> Links.of(facts).network(link).isPresent());
         return known ? Optional.empty() : Optional.of("The design does not specify the network of each corosync link.");
     }
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        List<Problem> ofLinks = facts.links().count() < 2 ? List.of() : links(facts).toList();
+        List<Problem> ofLinks = Links.of(facts).count() < 2 ? List.of() : links(facts).toList();
         List<ElementId> reported = ofLinks.stream().map(problem -> problem.subjects().getFirst()).toList();
         return Stream.concat(ofLinks.stream(), BondsOnOneSwitch.in(facts, reported, "bond"));
     }
@@ -45,13 +48,14 @@ final class Net06LinksApart extends BuiltInRule {
                 .of("No port of %s is connected to a corosync network.".formatted(names(apart)), apart.stream().map(Node::element).toList())
                 .withCase("no-port").as(Severity.INFO)
                 .because("If the design lists all ports of the node, the node cannot join the cluster."));
-        return Stream.concat(unplugged, Stream.of(FailureDomain.Kind.NETWORK, FailureDomain.Kind.SWITCH).flatMap(facts.failureDomains()::of)
+        return Stream.concat(unplugged, Stream.of(FailureDomain.Kind.NETWORK, FailureDomain.Kind.SWITCH)
+                .flatMap(FailureDomains.of(facts)::of)
                 .flatMap(domain -> problem(facts, domain, apart)));
     }
 
     /// @param apart those that have no link to lose
     private static Stream<Problem> problem(Facts facts, FailureDomain domain, List<Node> apart) {
-        Outage outage = facts.failureDomains().outage(domain);
+        Outage outage = FailureDomains.of(facts).outage(domain);
         List<Node> cut = cutOff(facts, outage).stream().filter(node -> !apart.contains(node)).toList();
         if (cut.isEmpty()) {
             return Stream.empty();
@@ -85,7 +89,7 @@ final class Net06LinksApart extends BuiltInRule {
     }
 
     private static List<Integer> working(Facts facts, Node node, Outage outage) {
-        return IntStream.range(0, facts.links().count()).filter(link -> facts.links().works(node, link, outage)).boxed().toList();
+        return IntStream.range(0, Links.of(facts).count()).filter(link -> Links.of(facts).works(node, link, outage)).boxed().toList();
     }
 
     private static String keeps(Facts facts, Node node, Outage outage) {
@@ -94,19 +98,19 @@ final class Net06LinksApart extends BuiltInRule {
     }
 
     private static boolean hasOnlyOtherPorts(Facts facts, Node node) {
-        return facts.links().plugged(node.machine()).filter(machine -> machine.ports().stream().noneMatch(port -> IntStream
-                .range(0, facts.links().count()).anyMatch(link -> facts.links().network(link).equals(Optional.of(port.network())))))
+        return Links.of(facts).plugged(node.machine()).filter(machine -> machine.ports().stream().noneMatch(port -> IntStream
+                .range(0, Links.of(facts).count()).anyMatch(link -> Links.of(facts).network(link).equals(Optional.of(port.network())))))
                 .isPresent();
     }
 
     /// The nodes that lose their own connections or, if a switch further away splits the cluster, those that leave the largest partition.
     private static List<Node> cutOff(Facts facts, Outage outage) {
         List<Node> linkless = linkless(facts, outage);
-        List<Set<Node>> after = facts.links().partitions(outage, facts.votes());
+        List<Set<Node>> after = Links.of(facts).partitions(outage, facts.votes());
         if (!linkless.isEmpty() || after.size() < 2) {
             return linkless;
         }
-        Set<Node> before = facts.links().partitions(facts.faultTree().outage(Set.of()), facts.votes()).getFirst();
+        Set<Node> before = Links.of(facts).partitions(FaultTree.of(facts).outage(Set.of()), facts.votes()).getFirst();
         return before.stream().filter(node -> outage.works(node) && !after.getFirst().contains(node)).toList();
     }
 

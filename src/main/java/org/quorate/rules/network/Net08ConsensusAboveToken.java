@@ -2,7 +2,7 @@ package org.quorate.rules.network;
 
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Totem;
+import org.quorate.analysis.votes.Totem;
 import org.quorate.finding.Severity;
 import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.GoalImpact;

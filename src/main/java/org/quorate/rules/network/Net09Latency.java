@@ -7,8 +7,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.SiteCrossing;
+import org.quorate.analysis.cabling.SiteCrossing;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.Endpoints;
+import org.quorate.analysis.paths.Flows;
 import org.quorate.finding.Severity;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
@@ -25,12 +27,13 @@ final class Net09Latency extends BuiltInRule {
     @Override
     public Stream<Problem> check(Facts facts) {
         Map<ElementId, Node> bySite = new LinkedHashMap<>();
-        facts.nodes().clusterNodes().forEach(node -> facts.endpoints().of(node).site().ifPresent(site -> bySite.putIfAbsent(site, node)));
+        facts.nodes().clusterNodes().forEach(node -> Endpoints.of(facts).of(node).site().ifPresent(site -> bySite.putIfAbsent(site, node)));
         List<Problem> problems = new ArrayList<>();
         List<ElementId> sites = List.copyOf(bySite.keySet());
         for (ElementId from : sites) {
             for (ElementId to : sites.subList(sites.indexOf(from) + 1, sites.size())) {
-                facts.flows().membership(bySite.get(from), bySite.get(to)).stream().flatMap(flow -> SiteCrossing.of(facts, flow)).distinct()
+                Flows.of(facts).membership(bySite.get(from), bySite.get(to)).stream()
+                        .flatMap(flow -> SiteCrossing.of(facts, flow)).distinct()
                         .filter(crossing -> crossing.roundTrip() > 2).forEach(crossing -> problems.add(problem(facts, crossing, from, to)));
             }
         }

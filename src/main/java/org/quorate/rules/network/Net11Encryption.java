@@ -2,8 +2,9 @@ package org.quorate.rules.network;
 
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.quorate.analysis.Encryption;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.corosync.Encryption;
+import org.quorate.analysis.paths.Links;
 import org.quorate.finding.Severity;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.BuiltInRule;
@@ -24,18 +25,19 @@ final class Net11Encryption extends BuiltInRule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        Optional<Encryption> encryption = facts.encryption();
+        Optional<Encryption> encryption = Encryption.of(facts);
         if (encryption.filter(Encryption::isSaid).isEmpty()) {
             return Stream.empty();
         }
-        Optional<String> refusal = encryption.get().refusal(facts.links());
+        Optional<String> refusal = encryption.get().refusal(Links.of(facts));
         if (refusal.isPresent()) {
             Problem problem = Problem.of(refusal.get() + ".")
-                    .withCase(facts.links().isKnet() ? "no-hash" : "not-knet").at("crypto_cipher").because("Corosync does not start.");
-            return Stream.of(facts.links().isKnet() ? problem.fix("Encrypt with aes256 and sha256", ENCRYPT) : problem.fix(Net12LegacyTransport.USE_KNET)
+                    .withCase(Links.of(facts).isKnet() ? "no-hash" : "not-knet").at("crypto_cipher").because("Corosync does not start.");
+            return Stream.of(Links.of(facts).isKnet() ? problem.fix("Encrypt with aes256 and sha256", ENCRYPT)
+                    : problem.fix(Net12LegacyTransport.USE_KNET)
                     .fix("Remove the crypto options", PLAIN));
         }
-        return encryption.get().encrypts() || !facts.links().isKnet() ? Stream.empty()
+        return encryption.get().encrypts() || !Links.of(facts).isKnet() ? Stream.empty()
                 : Stream.of(Problem.of("Corosync traffic between the cluster nodes is not encrypted.").withCase("unencrypted")
                         .at("crypto_cipher")
                         .because("Anyone on the network can impersonate a cluster node.")

@@ -3,9 +3,10 @@ package org.quorate.rules.network;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.quorate.analysis.Encryption;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.NodeIds;
+import org.quorate.analysis.corosync.Encryption;
+import org.quorate.analysis.nodes.NodeIds;
+import org.quorate.analysis.paths.Links;
 import org.quorate.finding.Severity;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Corosync;
@@ -47,9 +48,9 @@ final class Net12LegacyTransport extends BuiltInRule {
 
     private static Stream<Problem> refusedByVersion3(Facts facts) {
         boolean isUdp = facts.topology().cluster().corosync().transport().isPresent();
-        return Encryption.of(facts.topology()).refusal(facts.links())
-                .or(() -> Optional.of(facts.links().transport()
-                        + " supports only one link, but several are configured").filter(_ -> facts.links().count() > 1))
+        return Encryption.of(facts.topology()).refusal(Links.of(facts))
+                .or(() -> Optional.of(Links.of(facts).transport()
+                        + " supports only one link, but several are configured").filter(_ -> Links.of(facts).count() > 1))
                 .filter(_ -> isUdp && facts.software().isCorosync2Guessed()).stream()
                 .map(reason -> Problem.of("Corosync 3 would not start with this corosync.conf: %s.".formatted(reason)).at("transport")
                         .because(

@@ -7,6 +7,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.paths.Links;
 import org.quorate.finding.Severity;
 import org.quorate.finding.Trait;
 import org.quorate.model.ClusterNode;
@@ -49,9 +50,9 @@ final class Net13StaticAddresses extends BuiltInRule {
     }
 
     private static Stream<Problem> leased(Facts facts) {
-        Set<ElementId> carrying = IntStream.range(0, facts.links().count()).mapToObj(facts.links()::network).flatMap(Optional::stream)
+        Set<ElementId> carrying = IntStream.range(0, Links.of(facts).count()).mapToObj(Links.of(facts)::network).flatMap(Optional::stream)
                 .collect(Collectors.toSet());
-        List<Machine> dynamic = facts.nodes().clusterNodes().stream().flatMap(node -> facts.links().plugged(node.machine()).stream())
+        List<Machine> dynamic = facts.nodes().clusterNodes().stream().flatMap(node -> Links.of(facts).plugged(node.machine()).stream())
                 .distinct()
                 .filter(machine -> machine.ports().stream().filter(Port::isDynamic).map(Port::network).anyMatch(carrying::contains))
                 .toList();

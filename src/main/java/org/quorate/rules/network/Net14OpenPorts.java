@@ -6,9 +6,10 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Flow;
-import org.quorate.analysis.FlowSheet;
-import org.quorate.analysis.ListeningPorts;
+import org.quorate.analysis.firewall.FlowSheet;
+import org.quorate.analysis.firewall.ListeningPorts;
+import org.quorate.analysis.paths.Flow;
+import org.quorate.analysis.paths.Flows;
 import org.quorate.model.Network;
 import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
@@ -45,7 +46,7 @@ final class Net14OpenPorts extends BuiltInRule {
     private static Map<String, String> needed(Facts facts, Network network) {
         Map<String, String> needed = new LinkedHashMap<>();
         FlowSheet sheet = new FlowSheet(facts);
-        facts.flows().all().filter(flow -> flow.purpose() != Flow.Purpose.ADMINISTRATION)
+        Flows.of(facts).all().filter(flow -> flow.purpose() != Flow.Purpose.ADMINISTRATION)
                 .filter(flow -> sheet.networks(flow).contains(network.id())).forEach(flow -> {
                     String use = ListeningPorts.use(flow) + (flow.purpose() == Flow.Purpose.MEMBERSHIP ? " " + flow.subject() : "");
                     flow.ports().forEach(port -> needed.putIfAbsent(port, use));

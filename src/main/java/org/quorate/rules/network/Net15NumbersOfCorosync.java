@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Unread;
+import org.quorate.analysis.values.Unread;
 import org.quorate.finding.Trait;
 import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.GoalImpact;

@@ -6,8 +6,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.quorate.analysis.Addresses;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.addresses.Addresses;
+import org.quorate.analysis.paths.Links;
 import org.quorate.finding.Severity;
 import org.quorate.finding.Trait;
 import org.quorate.model.ClusterNode;
@@ -55,7 +56,7 @@ final class Net16AddressesInTheirNetwork extends BuiltInRule {
             List<String> own =
                     ports.stream().flatMap(port -> port.address().stream()).filter(Addresses::isNumeric).map(Addresses::plain).toList();
             return own.isEmpty() ? Stream.empty()
-                    : IntStream.range(0, node.addresses().size()).filter(link -> facts.links().network(link).isEmpty())
+                    : IntStream.range(0, node.addresses().size()).filter(link -> Links.of(facts).network(link).isEmpty())
                             .mapToObj(node.addresses()::get)
                             .filter(address -> Addresses.isNumeric(address) && !own.contains(Addresses.plain(address)))
                             .filter(address -> ports.stream().noneMatch(port -> mayHave(facts, port, address)))
@@ -127,7 +128,7 @@ final class Net16AddressesInTheirNetwork extends BuiltInRule {
     }
 
     private static Stream<Use> uses(Facts facts, ClusterNode node) {
-        return IntStream.range(0, node.addresses().size()).boxed().flatMap(link -> facts.links().network(link).stream()
+        return IntStream.range(0, node.addresses().size()).boxed().flatMap(link -> Links.of(facts).network(link).stream()
                 .map(network -> new Use(node, node.addresses().get(link), network)));
     }
 }

@@ -4,6 +4,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.paths.Links;
 import org.quorate.model.Cluster;
 import org.quorate.model.Corosync;
 import org.quorate.model.edit.Changes;
@@ -31,7 +32,7 @@ final class Net17LinksByTheirNumber extends BuiltInRule {
     @Override
     public Stream<Problem> check(Facts facts) {
         Corosync corosync = facts.topology().cluster().corosync();
-        return facts.links().isKnet() ? Stream.concat(numbers(corosync), mode(facts, corosync)) : Stream.empty();
+        return Links.of(facts).isKnet() ? Stream.concat(numbers(corosync), mode(facts, corosync)) : Stream.empty();
     }
 
     @Override
@@ -45,7 +46,7 @@ final class Net17LinksByTheirNumber extends BuiltInRule {
 
     private static Stream<Problem> mode(Facts facts, Corosync corosync) {
         boolean isLost = ACTIVE.equals(corosync.totem().get("rrp_mode")) && !corosync.totem().containsKey("link_mode");
-        return facts.links().count() < 2 || !isLost ? Stream.empty()
+        return Links.of(facts).count() < 2 || !isLost ? Stream.empty()
                 : Stream.of(Problem.of("rrp_mode is active, but corosync 3 ignores this option.").withCase("rrp-mode").at("rrp_mode")
                         .because("Corosync 3 reads link_mode instead. Its default is passive, which uses only one link at a time.")
                         .fix(USE_ALL));

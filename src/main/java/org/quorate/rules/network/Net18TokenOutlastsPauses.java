@@ -2,10 +2,10 @@ package org.quorate.rules.network;
 
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.quorate.analysis.Durations;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Platform;
-import org.quorate.analysis.Totem;
+import org.quorate.analysis.hardware.Platform;
+import org.quorate.analysis.values.Durations;
+import org.quorate.analysis.votes.Totem;
 import org.quorate.finding.Severity;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.BuiltInRule;

@@ -1,8 +1,8 @@
 package org.quorate.rules.network;
 
 import java.util.stream.Stream;
-import org.quorate.analysis.CorosyncRefusals;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.corosync.CorosyncRefusals;
 import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;

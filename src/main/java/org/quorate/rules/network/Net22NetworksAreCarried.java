@@ -7,12 +7,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import org.quorate.analysis.Endpoint;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Flow;
-import org.quorate.analysis.Outage;
-import org.quorate.analysis.Verdict;
-import org.quorate.analysis.WrongPort;
+import org.quorate.analysis.fencing.availability.FencingMatrix;
+import org.quorate.analysis.fencing.availability.Verdict;
+import org.quorate.analysis.paths.Endpoint;
+import org.quorate.analysis.paths.FaultTree;
+import org.quorate.analysis.paths.Flow;
+import org.quorate.analysis.paths.Flows;
+import org.quorate.analysis.paths.Outage;
+import org.quorate.analysis.paths.Routes;
+import org.quorate.analysis.paths.WrongPort;
 import org.quorate.finding.Severity;
 import org.quorate.finding.Trait;
 import org.quorate.model.Element;
@@ -40,7 +44,7 @@ final class Net22NetworksAreCarried extends BuiltInRule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        if (!facts.routes().mayBeCutWithoutFailure()) {
+        if (!Routes.of(facts).mayBeCutWithoutFailure()) {
             return Stream.empty();
         }
         List<WrongPort> wrong = WrongPort.in(facts.topology());
@@ -54,10 +58,10 @@ final class Net22NetworksAreCarried extends BuiltInRule {
 
     /// Returns the flows that have no path, by the first switch, site link or network of direct cables that cuts them.
     private static Map<ElementId, List<Flow>> cutFlows(Facts facts) {
-        Outage healthy = facts.faultTree().outage(List.of());
+        Outage healthy = FaultTree.of(facts).outage(List.of());
         Map<ElementId, List<Flow>> cut = new LinkedHashMap<>();
-        facts.flows().all().filter(flow -> flow.purpose() != Flow.Purpose.ADMINISTRATION && flow.purpose() != Flow.Purpose.DLM)
-                .map(facts.routes()::of).filter(route -> !route.isOpen(healthy))
+        Flows.of(facts).all().filter(flow -> flow.purpose() != Flow.Purpose.ADMINISTRATION && flow.purpose() != Flow.Purpose.DLM)
+                .map(Routes.of(facts)::of).filter(route -> !route.isOpen(healthy))
                 .forEach(route -> route.state(healthy).cutBy().stream().filter(healthy::works).findFirst()
                         .ifPresent(part -> cut.computeIfAbsent(part.element(), _ -> new ArrayList<>()).add(route.flow())));
         return cut;
@@ -79,7 +83,7 @@ final class Net22NetworksAreCarried extends BuiltInRule {
                     id)
                     .withCase("direct");
         }
-        List<Network> networks = flows.stream().flatMap(flow -> facts.routes().of(flow).paths().stream())
+        List<Network> networks = flows.stream().flatMap(flow -> Routes.of(facts).of(flow).paths().stream())
                 .flatMap(path -> path.to().network().filter(network -> !carries(part, network)).or(path.from()::network).stream())
                 .distinct().flatMap(network -> facts.topology().find(network, Network.class).stream()).toList();
         Problem problem = Problem.of("%s does not carry %s, and no other path exists.".formatted(part.name(), named(networks)), id)
@@ -123,7 +127,7 @@ final class Net22NetworksAreCarried extends BuiltInRule {
     private static boolean isError(Facts facts, Flow.Purpose purpose) {
         return switch (purpose) {
             case MEMBERSHIP, QUORUM_DEVICE, SBD -> true;
-            case FENCING -> facts.fencingMatrix().byDevice().anyMatch(row -> !row.verdict().isPossible()
+            case FENCING -> FencingMatrix.of(facts).byDevice().anyMatch(row -> !row.verdict().isPossible()
                     && row.ways().stream().anyMatch(way -> way.verdict().has(Verdict.Cause.NO_PATH)));
             default -> false;
         };

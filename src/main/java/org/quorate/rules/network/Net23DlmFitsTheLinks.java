@@ -2,8 +2,9 @@ package org.quorate.rules.network;
 
 import java.util.stream.Stream;
 import org.quorate.agents.AgentTrait;
-import org.quorate.analysis.DlmTransport;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.paths.DlmTransport;
+import org.quorate.analysis.paths.Links;
 import org.quorate.finding.Severity;
 import org.quorate.model.ClusterPart;
 import org.quorate.model.Primitive;
@@ -21,12 +22,12 @@ final class Net23DlmFitsTheLinks extends BuiltInRule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        return facts.links().count() < 2 ? Stream.empty()
+        return Links.of(facts).count() < 2 ? Stream.empty()
                 : facts.primitives(AgentTrait.LOCK_MANAGER).flatMap(resource -> problems(facts, resource));
     }
 
     private static Stream<Problem> problems(Facts facts, Primitive resource) {
-        String opening = "%s runs DLM on %d corosync links".formatted(resource.name(), facts.links().count());
+        String opening = "%s runs DLM on %d corosync links".formatted(resource.name(), Links.of(facts).count());
         if (DlmTransport.isLimitedToOneLink(facts)) {
             return Stream.of(Problem.of(opening + ", but RHEL supports only one.", resource.id()).withCase("unsupported").because(IMPACT));
         }

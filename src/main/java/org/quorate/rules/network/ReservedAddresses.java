@@ -6,9 +6,10 @@ import org.quorate.address.IpAddress;
 import org.quorate.address.Subnet;
 import org.quorate.agents.AgentTrait;
 import org.quorate.agents.Asset;
-import org.quorate.analysis.Addresses;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.addresses.InterfaceNeed;
+import org.quorate.analysis.addresses.Addresses;
+import org.quorate.analysis.interfaces.InterfaceNeed;
+import org.quorate.analysis.paths.Endpoints;
 import org.quorate.finding.Severity;
 import org.quorate.model.Element;
 import org.quorate.model.Network;
@@ -23,7 +24,7 @@ final class ReservedAddresses {
 
     static Stream<Problem> floating(Facts facts) {
         return facts.primitives(AgentTrait.ADDRESS).flatMap(resource -> facts.agent(resource).owned(Asset.ADDRESS).flatMap(address -> {
-            Optional<Network> network = facts.topology().find(facts.endpoints().network(address), Network.class);
+            Optional<Network> network = facts.topology().find(Endpoints.of(facts).network(address), Network.class);
             return ownSubnet(resource, address).map(subnet -> in(subnet, resource, address))
                     .orElseGet(() -> network.flatMap(each -> in(each, resource, address))).stream();
         }));

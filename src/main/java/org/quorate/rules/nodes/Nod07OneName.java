@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceDevice;
+import org.quorate.analysis.fencing.FenceDevice;
 import org.quorate.finding.Severity;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Host;

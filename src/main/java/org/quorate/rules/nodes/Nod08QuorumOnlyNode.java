@@ -4,7 +4,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.capacity.Capacity;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.model.Clone;
 import org.quorate.model.Machine;
 import org.quorate.model.Primitive;
@@ -60,7 +61,7 @@ final class Nod08QuorumOnlyNode extends BuiltInRule {
     private static Optional<Problem> small(Facts facts, Node node, List<Node> peers, List<Resource> there) {
         int least = peers.stream().mapToInt(peer -> memory(facts, peer)).min().orElse(0);
         int own = memory(facts, node);
-        return own == 0 || facts.capacity().isHeeded() || (long) own * SMALLER > least ? Optional.empty()
+        return own == 0 || Capacity.of(facts).isHeeded() || (long) own * SMALLER > least ? Optional.empty()
                 : Optional.of(problem(node, there, "which is much smaller than the other cluster nodes").withCase("small")
                         .because("%s has %d MiB of memory; every other cluster node has at least %d MiB."
                                 .formatted(node.name(), own, least)));

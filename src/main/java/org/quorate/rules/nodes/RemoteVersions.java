@@ -2,7 +2,7 @@ package org.quorate.rules.nodes;
 
 import java.util.List;
 import java.util.Optional;
-import org.quorate.analysis.PacemakerVersion;
+import org.quorate.analysis.software.PacemakerVersion;
 import org.quorate.text.DataFile;
 
 /// The cluster nodes that a version of Pacemaker Remote expects, from `remote-versions.txt`.

@@ -9,7 +9,7 @@ import org.quorate.agents.OptionCatalogue;
 import org.quorate.agents.Parameter;
 import org.quorate.agents.RuntimeWriters;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.PacemakerVersion;
+import org.quorate.analysis.software.PacemakerVersion;
 import org.quorate.cib.CibIds;
 import org.quorate.finding.Severity;
 import org.quorate.finding.Trait;

@@ -1,8 +1,8 @@
 package org.quorate.rules.operation;
 
 import java.util.stream.Stream;
-import org.quorate.analysis.Durations;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.values.Durations;
 import org.quorate.finding.Trait;
 import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;

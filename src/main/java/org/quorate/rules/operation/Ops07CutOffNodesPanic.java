@@ -2,8 +2,8 @@ package org.quorate.rules.operation;
 
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceAgent;
-import org.quorate.analysis.PropertyEdit;
+import org.quorate.analysis.fencing.FenceAgent;
+import org.quorate.analysis.software.PropertyEdit;
 import org.quorate.model.OptionHistory;
 import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Unread;
+import org.quorate.analysis.values.Unread;
 import org.quorate.finding.Severity;
 import org.quorate.finding.Trait;
 import org.quorate.rules.BuiltInRule;

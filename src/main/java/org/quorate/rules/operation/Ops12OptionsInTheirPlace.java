@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Misplaced;
+import org.quorate.analysis.agents.Misplaced;
 import org.quorate.finding.Trait;
 import org.quorate.model.Resource;
 import org.quorate.rules.BuiltInRule;

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.effect.WrittenVolumes;
+import org.quorate.analysis.fencing.effect.WrittenVolumes;
 import org.quorate.model.CibBoolean;
 import org.quorate.model.Cluster;
 import org.quorate.model.NvSet;

@@ -3,7 +3,7 @@ package org.quorate.rules.operation;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.finding.Severity;
 import org.quorate.model.Numbers;
 import org.quorate.model.edit.Edit;

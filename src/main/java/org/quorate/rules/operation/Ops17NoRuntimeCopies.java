@@ -5,7 +5,7 @@ import java.util.stream.Stream;
 import org.quorate.agents.RuntimeValues;
 import org.quorate.agents.RuntimeValues.Copy;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.RecordedReplicas;
+import org.quorate.analysis.replicas.RecordedReplicas;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.edit.Edit;

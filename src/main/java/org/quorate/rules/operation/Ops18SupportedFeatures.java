@@ -3,7 +3,7 @@ package org.quorate.rules.operation;
 import java.util.List;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.PacemakerVersion;
+import org.quorate.analysis.software.PacemakerVersion;
 import org.quorate.finding.Severity;
 import org.quorate.model.Bundle;
 import org.quorate.model.ClusterElement;

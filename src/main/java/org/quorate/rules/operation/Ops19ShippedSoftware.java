@@ -11,7 +11,8 @@ import java.util.stream.Stream;
 import org.quorate.agents.PackageNames;
 import org.quorate.agents.Packages;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.Links;
 import org.quorate.finding.Severity;
 import org.quorate.model.Bundle;
 import org.quorate.model.ClusterNode;
@@ -58,12 +59,12 @@ final class Ops19ShippedSoftware extends BuiltInRule {
 
     private static Stream<Problem> transport(Facts facts, Distribution distribution) {
         // a design for Pacemaker 3 plans an upgrade of the distribution
-        if (!distribution.hasCorosync2() || !facts.origins().corosync() || !facts.links().isKnet() || facts.version().isAtLeast("3")) {
+        if (!distribution.hasCorosync2() || !facts.origins().corosync() || !Links.of(facts).isKnet() || facts.version().isAtLeast("3")) {
             return Stream.empty();
         }
         Problem problem = Problem.of("%s has Corosync %s, which does not support the knet transport."
                 .formatted(distribution.title(), distribution.corosync())).withCase("transport").at("transport");
-        if (facts.links().count() <= Corosync2Conversion.MOST_RINGS) {
+        if (Links.of(facts).count() <= Corosync2Conversion.MOST_RINGS) {
             problem = problem.choice(USE_UDPU);
         }
         boolean isConfirmed = !distribution.unconfirmed().contains(Distribution.Detail.COROSYNC);

@@ -2,9 +2,9 @@ package org.quorate.rules.operation;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.quorate.analysis.ClusterSoftware;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.UnknownPlatform;
+import org.quorate.analysis.software.ClusterSoftware;
+import org.quorate.analysis.software.UnknownPlatform;
 import org.quorate.finding.Severity;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.ElementId;

@@ -2,7 +2,7 @@ package org.quorate.rules.quorum;
 
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Votes;
+import org.quorate.analysis.votes.Votes;
 import org.quorate.model.Corosync;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.BuiltInRule;

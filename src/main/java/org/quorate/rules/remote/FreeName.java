@@ -1,7 +1,7 @@
 package org.quorate.rules.remote;
 
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.model.Primitive;
 import org.quorate.model.edit.Renaming;
 import org.quorate.rules.Problem;

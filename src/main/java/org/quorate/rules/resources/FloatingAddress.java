@@ -2,8 +2,8 @@ package org.quorate.rules.resources;
 
 import java.util.Optional;
 import org.quorate.agents.Asset;
-import org.quorate.analysis.Addresses;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.addresses.Addresses;
 import org.quorate.model.Primitive;
 
 /// The addresses that resources bring up on their node.

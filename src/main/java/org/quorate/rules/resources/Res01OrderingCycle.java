@@ -4,7 +4,7 @@ import java.util.Collections;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.StartOrder;
+import org.quorate.analysis.constraints.StartOrder;
 import org.quorate.model.Group;
 import org.quorate.model.OrderConstraint;
 import org.quorate.rules.BuiltInRule;

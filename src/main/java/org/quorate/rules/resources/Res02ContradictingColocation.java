@@ -1,8 +1,8 @@
 package org.quorate.rules.resources;
 
 import java.util.stream.Stream;
-import org.quorate.analysis.Colocations;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.constraints.Colocations;
 import org.quorate.model.Score;
 import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.FixExemption;

@@ -3,7 +3,7 @@ package org.quorate.rules.resources;
 import java.util.List;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 import org.quorate.rules.BuiltInRule;

@@ -3,7 +3,7 @@ package org.quorate.rules.resources;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Misplaced;
+import org.quorate.analysis.agents.Misplaced;
 import org.quorate.finding.Severity;
 import org.quorate.model.CibBoolean;
 import org.quorate.model.Clone;

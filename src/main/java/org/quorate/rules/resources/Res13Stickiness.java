@@ -3,6 +3,7 @@ package org.quorate.rules.resources;
 import java.util.List;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.capacity.Capacity;
 import org.quorate.model.Element;
 import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
@@ -24,7 +25,7 @@ final class Res13Stickiness extends BuiltInRule {
         if (NvSet.names(facts.topology().cluster().resourceDefaults(), "resource-stickiness")) {
             return Stream.empty();
         }
-        List<Primitive> loose = facts.capacity().vms().filter(vm -> !NvSet.names(vm.metaAttributes(), "resource-stickiness")).toList();
+        List<Primitive> loose = Capacity.of(facts).vms().filter(vm -> !NvSet.names(vm.metaAttributes(), "resource-stickiness")).toList();
         return loose.isEmpty() ? Stream.empty()
                 : Stream.of(Problem.of("%s %s no resource-stickiness.".formatted(Names.first(loose.stream().map(Element::name).toList(), 3), Count.form(loose.size(), "has", "have")),
                         loose.stream().map(Primitive::id).toList())

@@ -2,7 +2,7 @@ package org.quorate.rules.resources;
 
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Probes;
+import org.quorate.analysis.constraints.Probes;
 import org.quorate.model.Resource;
 import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;

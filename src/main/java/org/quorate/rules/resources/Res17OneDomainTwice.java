@@ -3,7 +3,7 @@ package org.quorate.rules.resources;
 import java.util.stream.Stream;
 import org.quorate.agents.Asset;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Ownership;
+import org.quorate.analysis.agents.Ownership;
 import org.quorate.model.ClusterPart;
 import org.quorate.model.Primitive;
 import org.quorate.rules.BuiltInRule;

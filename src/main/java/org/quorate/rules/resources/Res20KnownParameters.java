@@ -14,7 +14,7 @@ import org.quorate.agents.FamilyParameters;
 import org.quorate.agents.OptionCatalogue;
 import org.quorate.agents.Parameter;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Misplaced;
+import org.quorate.analysis.agents.Misplaced;
 import org.quorate.finding.Severity;
 import org.quorate.finding.Trait;
 import org.quorate.model.ClusterPart;

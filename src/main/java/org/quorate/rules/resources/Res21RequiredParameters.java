@@ -7,7 +7,7 @@ import org.quorate.agents.AgentMetadata;
 import org.quorate.agents.Parameter;
 import org.quorate.agents.ParameterLabels;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceLogin;
+import org.quorate.analysis.fencing.FenceLogin;
 import org.quorate.model.ClusterPart;
 import org.quorate.model.Nv;
 import org.quorate.model.NvSet;

@@ -3,7 +3,7 @@ package org.quorate.rules.resources;
 import java.util.List;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Prerequisite;
+import org.quorate.analysis.agents.Prerequisite;
 import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;

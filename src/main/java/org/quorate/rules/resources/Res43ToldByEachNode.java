@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.ToldAttributes;
+import org.quorate.analysis.nodes.ToldAttributes;
 import org.quorate.model.Bundle;
 import org.quorate.model.Clone;
 import org.quorate.model.ColocationConstraint;

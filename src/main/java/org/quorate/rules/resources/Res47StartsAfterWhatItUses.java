@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Prerequisite;
+import org.quorate.analysis.agents.Prerequisite;
 import org.quorate.analysis.faults.UnmetPrerequisites;
 import org.quorate.finding.Severity;
 import org.quorate.model.CibBoolean;

@@ -1,8 +1,8 @@
 package org.quorate.rules.resources;
 
 import java.util.stream.Stream;
-import org.quorate.analysis.AgentNeeds;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.agents.AgentNeeds;
 import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
 

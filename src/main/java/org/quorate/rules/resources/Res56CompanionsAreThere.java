@@ -2,7 +2,7 @@ package org.quorate.rules.resources;
 
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.RequiredResources;
+import org.quorate.analysis.agents.RequiredResources;
 import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
 

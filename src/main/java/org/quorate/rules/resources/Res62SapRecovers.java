@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Resources;
+import org.quorate.analysis.resources.Resources;
 import org.quorate.finding.Severity;
 import org.quorate.model.CibBoolean;
 import org.quorate.model.NvSet;

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.ReplicaSet;
+import org.quorate.analysis.replicas.ReplicaSet;
 import org.quorate.model.Clone;
 import org.quorate.model.Primitive;
 import org.quorate.model.Replica;

@@ -2,8 +2,8 @@ package org.quorate.rules.resources;
 
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.SlowOperations;
-import org.quorate.analysis.TimedStep;
+import org.quorate.analysis.operations.SlowOperations;
+import org.quorate.analysis.values.TimedStep;
 import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;

@@ -16,7 +16,7 @@ import org.jgrapht.graph.DefaultEdge;
 import org.jgrapht.graph.Pseudograph;
 import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Resources;
+import org.quorate.analysis.resources.Resources;
 import org.quorate.model.Clone;
 import org.quorate.model.Constraint;
 import org.quorate.model.OrderConstraint;

@@ -7,8 +7,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Flow;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.Flow;
+import org.quorate.analysis.paths.Flows;
 import org.quorate.model.ElementId;
 import org.quorate.model.Primitive;
 import org.quorate.model.VirtualMachine;
@@ -32,7 +33,7 @@ final class StorageLoops {
     private Stream<Problem> ofResources(Node anyNode) {
         Map<Primitive, List<Flow>> waiting = new LinkedHashMap<>();
         facts.topology().all(Primitive.class)
-                .forEach(user -> facts.flows().of(user, anyNode).stream().filter(StorageLoops::isServedByCluster)
+                .forEach(user -> Flows.of(facts).of(user, anyNode).stream().filter(StorageLoops::isServedByCluster)
                         .forEach(flow -> waiting.computeIfAbsent(user, _ -> new ArrayList<>()).add(flow)));
         if (waiting.isEmpty()) {
             return Stream.empty();
@@ -54,7 +55,7 @@ final class StorageLoops {
     private Stream<Problem> ofNodes() {
         Map<Node, Flow> waiting = new LinkedHashMap<>();
         facts.nodes().clusterNodes().forEach(node -> facts.topology().find(node.machine(), VirtualMachine.class).stream()
-                .flatMap(vm -> facts.flows().disks(vm).stream()).filter(StorageLoops::isServedByCluster)
+                .flatMap(vm -> Flows.of(facts).disks(vm).stream()).filter(StorageLoops::isServedByCluster)
                 .forEach(flow -> waiting.putIfAbsent(node, flow)));
         if (waiting.isEmpty() || (!facts.votes().waitForAll()
                 && QuorumOutlook.of(facts).afterLossOf(waiting.keySet().stream().map(Node::name).toList()).isQuorate())) {

@@ -6,10 +6,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FailureDomain;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.OwnerConflicts;
-import org.quorate.analysis.StorageUse;
+import org.quorate.analysis.agents.OwnerConflicts;
+import org.quorate.analysis.domains.FailureDomain;
+import org.quorate.analysis.domains.FailureDomains;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.StorageUse;
 import org.quorate.model.CibRule;
 import org.quorate.model.CibRule.NodeExpression;
 import org.quorate.model.ConstraintNames;
@@ -62,7 +63,7 @@ public record Admission(Facts facts, Resource resource) {
                         && primaries.stream().allMatch(primary -> facts.locations().allows(primary, node))).toList();
         List<Node> blind = StorageUse.of(facts).withoutAccess(resource, nodes);
         Set<Node> contested = OwnerConflicts.of(facts).nodes(resource);
-        List<FailureDomain> domains = facts.failureDomains().all().stream().filter(domain -> isIn(present, domain)).toList();
+        List<FailureDomain> domains = FailureDomains.of(facts).all().stream().filter(domain -> isIn(present, domain)).toList();
         return nodes.stream().filter(node -> !blind.contains(node) && !contested.contains(node))
                 .sorted(Comparator.comparingLong(node -> domains.stream().filter(domain -> isIn(node, domain)).count()));
     }

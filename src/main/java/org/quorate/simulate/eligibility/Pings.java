@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.quorate.agents.AdvisedOperations;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.model.AgentName;
 import org.quorate.model.CibRule;
 import org.quorate.model.CibRule.NodeExpression;

@@ -3,7 +3,7 @@ package org.quorate.simulate.explain;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.model.Clone;
 import org.quorate.model.NvSet;
 import org.quorate.model.Resource;

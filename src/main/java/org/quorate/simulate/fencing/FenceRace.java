@@ -3,12 +3,13 @@ package org.quorate.simulate.fencing;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.BiFunction;
-import org.quorate.analysis.Durations;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceAgent;
-import org.quorate.analysis.FenceDevice;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Platform;
+import org.quorate.analysis.fencing.FenceAgent;
+import org.quorate.analysis.fencing.FenceDevice;
+import org.quorate.analysis.fencing.availability.FenceDelays;
+import org.quorate.analysis.hardware.Platform;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.values.Durations;
 import org.quorate.fencing.DeviceDelays;
 import org.quorate.fencing.FencingDraft;
 import org.quorate.model.Design;
@@ -31,8 +32,8 @@ public final class FenceRace {
 
     /// Lets the first node win a race that a change has created.
     static Design withoutNewRace(Design before, Design after, Facts facts) {
-        if (facts.nodes().clusterNodes().size() != 2 || !facts.fenceDelays().isRace()
-                || Facts.of(before.topology()).fenceDelays().isRace()) {
+        if (facts.nodes().clusterNodes().size() != 2 || !FenceDelays.of(facts).isRace()
+                || FenceDelays.of(Facts.of(before.topology())).isRace()) {
             return after;
         }
         FenceRace race = new FenceRace(facts);

@@ -8,10 +8,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceAgent;
-import org.quorate.analysis.FenceDevice;
-import org.quorate.analysis.Fencing;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.fencing.FenceAgent;
+import org.quorate.analysis.fencing.FenceDevice;
+import org.quorate.analysis.fencing.Fencing;
+import org.quorate.analysis.fencing.availability.FenceAvailability;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.fencing.DeviceLogin;
 import org.quorate.fencing.FenceDevices;
 import org.quorate.fencing.FenceTargets;
@@ -111,7 +112,7 @@ public final class FencingBuilder {
             return List.of();
         }
         return nodes.stream().filter(node -> !facts.fencing().isByWatchdog(node) && hasRoom(facts, node))
-                .filter(node -> node.isClusterNode() || facts.fenceAvailability().canFence(node)).toList();
+                .filter(node -> node.isClusterNode() || FenceAvailability.of(facts).canFence(node)).toList();
     }
 
     /// Adds the delay and the timeouts that a change of fencing makes necessary.
@@ -128,7 +129,7 @@ public final class FencingBuilder {
     private String providePduDevice(Pdu pdu, Map<String, List<String>> outlets) {
         Primitive device = facts.fencing().devices().stream()
                 .filter(each -> each.enabled() && each.agent() == FenceAgent.OUTLET)
-                .filter(each -> facts.fencePaths().wiring().pdu(each).equals(Optional.of(pdu)))
+                .filter(each -> facts.fenceWiring().pdu(each).equals(Optional.of(pdu)))
                 .flatMap(each -> extended(each, outlets).stream()).findFirst().orElseGet(() -> newPduDevice(pdu, outlets));
         draft.put(device);
         return device.name();

@@ -10,10 +10,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceAgent;
-import org.quorate.analysis.FenceDevice;
-import org.quorate.analysis.Fencing;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.fencing.FenceAgent;
+import org.quorate.analysis.fencing.FenceDevice;
+import org.quorate.analysis.fencing.Fencing;
+import org.quorate.analysis.fencing.availability.FencePaths;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.fencing.FencingDraft;
 import org.quorate.model.FencingLevel;
 import org.quorate.model.Numbers;
@@ -129,7 +130,8 @@ public final class LevelAppender {
 
     /// Excludes the devices that would report success while the node keeps running.
     private boolean isMethod(FenceDevice device, Node node) {
-        boolean controlsOtherHost = device.reach(node.name()) == FenceDevice.Reach.TAKEN_FOR && !facts.fencePaths().isBehind(device, node);
+        boolean controlsOtherHost = device.reach(node.name()) == FenceDevice.Reach.TAKEN_FOR && !FencePaths.of(facts).isBehind(device,
+                node);
         return device.agent() != FenceAgent.PRETENCE && !controlsOtherHost && fencing.ignored(device).isEmpty();
     }
 

@@ -12,8 +12,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceAgent;
-import org.quorate.analysis.FenceDevice;
+import org.quorate.analysis.fencing.FenceAgent;
+import org.quorate.analysis.fencing.FenceDevice;
 import org.quorate.fencing.FenceTargets;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
@@ -38,7 +38,7 @@ public final class OutletFencing {
         this.writer = writer;
         facts.fencing().devices().stream().filter(device -> device.agent() == FenceAgent.OUTLET)
                 .filter(device -> !device.ports().isEmpty() || !device.listed())
-                .forEach(device -> facts.fencePaths().wiring().pdu(device).ifPresent(pdu -> devices.putIfAbsent(pdu.id(), device)));
+                .forEach(device -> facts.fenceWiring().pdu(device).ifPresent(pdu -> devices.putIfAbsent(pdu.id(), device)));
     }
 
     public void follow(String node, Host before, Host after) {

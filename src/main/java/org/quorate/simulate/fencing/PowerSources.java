@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceAgent;
-import org.quorate.analysis.FenceDevice;
+import org.quorate.analysis.fencing.FenceAgent;
+import org.quorate.analysis.fencing.FenceDevice;
 import org.quorate.model.ElementId;
 import org.quorate.model.Equipment;
 import org.quorate.model.Numbers;
@@ -59,7 +59,7 @@ public final class PowerSources {
     }
 
     private Optional<Pdu> pduOf(FenceDevice device) {
-        return device.agent() == FenceAgent.OUTLET ? facts.fencePaths().wiring().pdu(device) : Optional.empty();
+        return device.agent() == FenceAgent.OUTLET ? facts.fenceWiring().pdu(device) : Optional.empty();
     }
 
     /// Returns the fence device that controls a PDU.

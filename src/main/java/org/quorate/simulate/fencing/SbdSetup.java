@@ -5,17 +5,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
-import org.quorate.analysis.Durations;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceAgent;
-import org.quorate.analysis.FenceDevice;
-import org.quorate.analysis.FenceTimeouts;
-import org.quorate.analysis.Fencing;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.PropertyEdit;
-import org.quorate.analysis.WatchdogWait;
-import org.quorate.analysis.WatchdogWait.ShortTimeout;
-import org.quorate.analysis.quorum.QdeviceTimes;
+import org.quorate.analysis.fencing.FenceAgent;
+import org.quorate.analysis.fencing.FenceDevice;
+import org.quorate.analysis.fencing.FenceTimeouts;
+import org.quorate.analysis.fencing.Fencing;
+import org.quorate.analysis.fencing.availability.FenceDelays;
+import org.quorate.analysis.fencing.availability.WatchdogWait;
+import org.quorate.analysis.fencing.availability.WatchdogWait.ShortTimeout;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.software.PropertyEdit;
+import org.quorate.analysis.values.Durations;
+import org.quorate.analysis.votes.QdeviceTimes;
 import org.quorate.fencing.DeviceParameters;
 import org.quorate.fencing.FenceDevices;
 import org.quorate.fencing.FenceTargets;
@@ -176,7 +177,7 @@ public final class SbdSetup {
 
     /// `SBD_DELAY_START=yes` covers the wait for the watchdog, but not the time before fencing begins.
     private static Design withStartDelay(Design design, Facts facts) {
-        long beforeFencing = facts.totem().detection() + facts.fenceDelays().longest();
+        long beforeFencing = facts.totem().detection() + FenceDelays.of(facts).longest();
         long delay = beforeFencing + facts.sbd().messageWait().orElseGet(facts.sbd()::waitMillis);
         boolean isDelayed = design.topology().cluster().sbd().filter(sbd -> sbd.options().containsKey(SbdDefaults.DELAY_START)).isPresent();
         if (!isDelayed || beforeFencing <= VIRTUAL_BOOT) {

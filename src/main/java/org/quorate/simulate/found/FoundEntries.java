@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.simulate.found.FoundEntry.Kind;
 import org.quorate.simulate.schedule.FailedOperation;
 import org.quorate.simulate.schedule.FenceTarget;

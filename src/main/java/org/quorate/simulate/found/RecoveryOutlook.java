@@ -13,7 +13,7 @@ import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.simulate.schedule.Assignment;
 import org.quorate.simulate.schedule.Placed;
 import org.quorate.simulate.schedule.Reason;

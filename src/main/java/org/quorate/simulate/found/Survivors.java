@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.simulate.schedule.Assignment;
 import org.quorate.simulate.schedule.Placed;
 import org.quorate.simulate.schedule.Reason;

@@ -6,11 +6,13 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceDevice;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Part;
-import org.quorate.analysis.Votes;
-import org.quorate.analysis.effect.FenceEffects;
+import org.quorate.analysis.fencing.FenceDevice;
+import org.quorate.analysis.fencing.availability.FenceAvailability;
+import org.quorate.analysis.fencing.effect.FenceEffects;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.FaultTree;
+import org.quorate.analysis.votes.Votes;
 import org.quorate.model.ElementId;
 import org.quorate.model.FailureKind;
 import org.quorate.model.PlaceTree;
@@ -132,7 +134,7 @@ public record ClusterRows(Facts facts) {
             method = "watchdog";
         }
         boolean isCertain = facts.nodes().find(outcome.node()).filter(node -> node.kind() != Node.Kind.GUEST)
-                .map(node -> facts.fenceAvailability().canCertainlyFence(node, facts.faultTree().outage(List.of()))).orElse(true);
+                .map(node -> FenceAvailability.of(facts).canCertainlyFence(node, FaultTree.of(facts).outage(List.of()))).orElse(true);
         return new Entry(outcome.level().map("Level %d"::formatted).orElse(isCertain ? "Fenced" : "Assumed"), method);
     }
 

@@ -3,7 +3,7 @@ package org.quorate.simulate.goal;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.hardware.Part;
 import org.quorate.model.FailureKind;
 import org.quorate.model.Settings;
 import org.quorate.simulate.sweep.FailureList;

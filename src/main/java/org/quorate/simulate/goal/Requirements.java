@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Resources;
+import org.quorate.analysis.resources.Resources;
 import org.quorate.model.Bundle;
 import org.quorate.model.Clone;
 import org.quorate.model.Design;

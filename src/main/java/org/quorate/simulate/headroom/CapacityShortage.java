@@ -7,9 +7,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Lazy;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Outage;
+import org.quorate.analysis.capacity.Capacity;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.Outage;
+import org.quorate.analysis.work.Lazy;
 import org.quorate.model.Design;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
@@ -46,14 +47,14 @@ public final class CapacityShortage {
     }
 
     public boolean isEnforced() {
-        return facts.capacity().isHeeded() && facts.capacity().isByUtilization();
+        return Capacity.of(facts).isHeeded() && Capacity.of(facts).isByUtilization();
     }
 
     /// Names the missing data because of which a shortage can go unnoticed.
     public Optional<String> missing() {
-        boolean hasNothingToFit = facts.capacity().vms().findAny().isEmpty()
-                && facts.topology().all(Primitive.class).allMatch(resource -> facts.capacity().demand(resource).isEmpty());
-        return isEnforced() || hasNothingToFit || facts.capacity().isKnown() ? facts.capacity().unsizedText()
+        boolean hasNothingToFit = Capacity.of(facts).vms().findAny().isEmpty()
+                && facts.topology().all(Primitive.class).allMatch(resource -> Capacity.of(facts).demand(resource).isEmpty());
+        return isEnforced() || hasNothingToFit || Capacity.of(facts).isKnown() ? Capacity.of(facts).unsizedText()
                 : Optional
                         .of("The design does not specify the capacity of every cluster node and the utilization of the virtual machines.");
     }
@@ -63,7 +64,7 @@ public final class CapacityShortage {
         Set<String> loaded = new HashSet<>();
         if (isEnforced()) {
             whatIf.get().running().placement().forEach((instance, node) -> facts.topology().named(Primitive.class, instance)
-                    .filter(each -> !facts.capacity().demand(each).isEmpty()).ifPresent(_ -> loaded.add(node)));
+                    .filter(each -> !Capacity.of(facts).demand(each).isEmpty()).ifPresent(_ -> loaded.add(node)));
         }
         return facts.nodes().all().stream()
                 .filter(node -> node.isClusterNode() || (node.kind() == Node.Kind.REMOTE && loaded.contains(node.name()))).toList();
@@ -80,7 +81,7 @@ public final class CapacityShortage {
             return plan.isQuorate() ? predicted.computeIfAbsent(plan.situation(), _ -> stopped(plan)) : List.of();
         }
         List<Node> left = facts.nodes().clusterNodes().stream().filter(outage::works).toList();
-        return !facts.capacity().isKnown() ? List.of() : facts.capacity().homeless(left, facts.locations()::allows).stream()
+        return !Capacity.of(facts).isKnown() ? List.of() : Capacity.of(facts).homeless(left, facts.locations()::allows).stream()
                 .filter(each -> left.stream().anyMatch(node -> facts.locations().allows(each, node))).toList();
     }
 

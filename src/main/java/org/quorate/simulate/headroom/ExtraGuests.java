@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.capacity.Capacity;
 import org.quorate.model.AgentName;
 import org.quorate.model.Clone;
 import org.quorate.model.Cluster;
@@ -54,12 +55,12 @@ final class ExtraGuests {
     private Topology enforced() {
         Topology topology = facts.topology();
         List<Element> changed = new ArrayList<>();
-        if (!facts.capacity().isByUtilization()) {
+        if (!Capacity.of(facts).isByUtilization()) {
             topology.all(ClusterNode.class).forEach(node -> changed.add(node.withUtilization(sets(hosting.offer(node.name())))));
-            hosting.vms().forEach(vm -> changed.add(needing(vm, facts.capacity().demand(vm))));
+            hosting.vms().forEach(vm -> changed.add(needing(vm, Capacity.of(facts).demand(vm))));
         }
         Cluster cluster = topology.cluster();
-        return topology.withElements(topology.elements().with(changed)).withCluster(facts.capacity().isHeeded() ? cluster
+        return topology.withElements(topology.elements().with(changed)).withCluster(Capacity.of(facts).isHeeded() ? cluster
                 : cluster.withProperties(NvSet.with(cluster.properties(), "placement-strategy", Optional.of(Value.of("balanced")))));
     }
 

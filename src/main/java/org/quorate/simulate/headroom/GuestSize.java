@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.capacity.Capacity;
 import org.quorate.model.Intentions;
 import org.quorate.model.Machine;
 import org.quorate.model.Primitive;
@@ -28,7 +29,7 @@ public record GuestSize(int memory, int cpus) {
     public static GuestSize of(Facts facts) {
         Intentions goals = facts.topology().intentions();
         Optional<Primitive> typical = typical(facts);
-        Map<String, Integer> demand = typical.map(facts.capacity()::demand).orElse(Map.of());
+        Map<String, Integer> demand = typical.map(Capacity.of(facts)::demand).orElse(Map.of());
         Optional<Machine> vm = facts.topology().find(typical.flatMap(Primitive::machine), Machine.class);
         return new GuestSize(
                 first(Stream.of(goals.guestMemory(), amount(demand, MEMORY), vm.flatMap(Machine::memory))).orElse(DEFAULT.memory),
@@ -37,7 +38,7 @@ public record GuestSize(int memory, int cpus) {
 
     /// The first VM resource of the most common known size.
     static Optional<Primitive> typical(Facts facts) {
-        return facts.capacity().vms().collect(Collectors.groupingBy(facts.capacity()::demand, LinkedHashMap::new, Collectors.toList()))
+        return Capacity.of(facts).vms().collect(Collectors.groupingBy(Capacity.of(facts)::demand, LinkedHashMap::new, Collectors.toList()))
                 .entrySet().stream().max(Comparator.comparingInt(each -> each.getKey().isEmpty() ? 0 : each.getValue().size()))
                 .map(each -> each.getValue().getFirst());
     }

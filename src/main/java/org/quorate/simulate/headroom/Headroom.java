@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.capacity.Capacity;
 import org.quorate.model.Design;
 import org.quorate.model.Intentions;
 import org.quorate.simulate.goal.Requirements;
@@ -53,7 +54,7 @@ public record Headroom(GuestSize size, Map<String, Integer> demand, String limit
     /// Whether a design has guests or plans to have some.
     public static boolean appliesTo(Facts facts) {
         Intentions goals = facts.topology().intentions();
-        return facts.capacity().vms().findAny().isPresent() || goals.guestMemory().isPresent() || goals.guestCpus().isPresent();
+        return Capacity.of(facts).vms().findAny().isPresent() || goals.guestMemory().isPresent() || goals.guestCpus().isPresent();
     }
 
     /// The failure to name first: the strictest design goal, or else the loss of a node.

@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
-import org.quorate.analysis.Capacity;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.capacity.Capacity;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.model.Element;
 import org.quorate.model.Host;
 import org.quorate.model.Primitive;
@@ -59,8 +59,8 @@ public final class HeadroomSearch {
                 rows.add(row(present, loss, limit));
             }
         }
-        return new Headroom(size, Collections.unmodifiableMap(hosting.guest()), limit, facts.capacity().isByUtilization(),
-                facts.capacity().isHeeded(), hosting.reserved(limit), hosting.vms().stream().map(Primitive::name).toList(),
+        return new Headroom(size, Collections.unmodifiableMap(hosting.guest()), limit, Capacity.of(facts).isByUtilization(),
+                Capacity.of(facts).isHeeded(), hosting.reserved(limit), hosting.vms().stream().map(Primitive::name).toList(),
                 hosting.unsizedGuests(), hosting.unsizedNodes(),
                 facts.nodes().clusterNodes().stream().map(Node::name).filter(node -> !hosting.takesNewGuests(node)).toList(),
                 List.copyOf(rows));

@@ -8,9 +8,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.quorate.analysis.Capacity;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.capacity.Capacity;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.model.ColocationConstraint;
 import org.quorate.model.ColocationSetConstraint;
 import org.quorate.model.Constraint;
@@ -32,7 +32,7 @@ final class Hosting {
 
     Hosting(Facts facts, Placement placement, GuestSize size) {
         this.facts = facts;
-        Capacity capacity = facts.capacity();
+        Capacity capacity = Capacity.of(facts);
         Predicate<Primitive> onClusterNodes = each -> !facts.locations().allowedClusterNodes(each).isEmpty()
                 && placement.node(each.name()).flatMap(facts.nodes()::find).map(Node::isClusterNode).orElse(true);
         vms = capacity.vms().filter(onClusterNodes).toList();
@@ -88,8 +88,8 @@ final class Hosting {
     }
 
     List<String> unsizedGuests() {
-        return Stream.<Element>concat(vms.stream().filter(vm -> facts.capacity().demand(vm).isEmpty()),
-                hosts.stream().flatMap(node -> facts.capacity().unsizedOn(node).stream())).map(Element::name).toList();
+        return Stream.<Element>concat(vms.stream().filter(vm -> Capacity.of(facts).demand(vm).isEmpty()),
+                hosts.stream().flatMap(node -> Capacity.of(facts).unsizedOn(node).stream())).map(Element::name).toList();
     }
 
     List<String> unsizedNodes() {

@@ -8,9 +8,10 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Outage;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.domains.FailureDomains;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.Outage;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.FailureKind;
@@ -76,7 +77,7 @@ public record Loss(Kind kind, int count, List<Case> cases, boolean complete) {
     }
 
     private static Stream<Node> lost(Facts facts, Unit unit) {
-        Outage outage = facts.failureDomains().outage(List.of(unit.element()));
+        Outage outage = FailureDomains.of(facts).outage(List.of(unit.element()));
         return facts.nodes().clusterNodes().stream().filter(node -> !outage.works(node));
     }
 

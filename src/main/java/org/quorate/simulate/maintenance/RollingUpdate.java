@@ -15,12 +15,13 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceAvailability;
-import org.quorate.analysis.LongWork;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Outage;
-import org.quorate.analysis.Part;
-import org.quorate.analysis.effect.FenceEffects;
+import org.quorate.analysis.fencing.availability.FenceAvailability;
+import org.quorate.analysis.fencing.effect.FenceEffects;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.FaultTree;
+import org.quorate.analysis.paths.Outage;
+import org.quorate.analysis.work.LongWork;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.Placement;
 import org.quorate.simulate.whatif.Outcome;
@@ -177,11 +178,11 @@ public record RollingUpdate(List<Step> steps, List<String> cautions) {
         List<String> unfenceable = new ArrayList<>();
         Predicate<Node> isSafe = safeRemotes(facts, whatIf, out.after());
         for (Node other : facts.nodes().all()) {
-            OptionalInt number = facts.faultTree().number(Part.of(other.element()));
+            OptionalInt number = FaultTree.of(facts).number(Part.of(other.element()));
             if (!other.equals(node) && other.kind() != Node.Kind.GUEST && number.isPresent() && !isSafe.test(other)) {
                 BitSet failed = new BitSet();
                 failed.set(number.getAsInt());
-                FencingPlan plan = whatIf.plan(out.after(), facts.faultTree().outage(failed));
+                FencingPlan plan = whatIf.plan(out.after(), FaultTree.of(facts).outage(failed));
                 if (plan.winner().stream().noneMatch(winner -> plan.membership().votes().get(winner).quorate())) {
                     endsQuorum.add(other.name());
                 }
@@ -200,17 +201,17 @@ public record RollingUpdate(List<Step> steps, List<String> cautions) {
 
     /// A remote node has no vote. If it can be fenced and no other fencing is pending, its failure needs no simulation.
     private static Predicate<Node> safeRemotes(Facts facts, WhatIf whatIf, ClusterCondition condition) {
-        FencingPlan plan = whatIf.plan(condition, facts.faultTree().outage(List.of()));
+        FencingPlan plan = whatIf.plan(condition, FaultTree.of(facts).outage(List.of()));
         if (plan.winner().isEmpty() || !plan.duties().isEmpty() || !plan.membership().votes().get(plan.winner().getAsInt()).quorate()) {
             return _ -> false;
         }
         List<Node> executors = whatIf.fencingStage().nodes(plan.membership().partitions().get(plan.winner().getAsInt()));
-        FenceAvailability fencing = facts.fenceAvailability().withPlacement(condition.placement());
+        FenceAvailability fencing = FenceAvailability.of(facts).withPlacement(condition.placement());
         return node -> {
             if (node.kind() != Node.Kind.REMOTE) {
                 return false;
             }
-            Outage outage = facts.faultTree().outage(List.of(Part.of(node.element())));
+            Outage outage = FaultTree.of(facts).outage(List.of(Part.of(node.element())));
             return fencing.canFence(node, executors, outage)
                     && !FenceEffects.of(facts).misses(node, () -> fencing.outlook(node, executors, outage));
         };

@@ -2,7 +2,7 @@ package org.quorate.simulate.quorum;
 
 import java.util.Locale;
 import java.util.Optional;
-import org.quorate.analysis.Votes;
+import org.quorate.analysis.votes.Votes;
 import org.quorate.model.QuorumDevice;
 
 /// What is configured of the quorum device. corosync-qdevice does not start with `ffsplit` and other than one vote written down, so that the device never votes.

@@ -10,10 +10,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Members;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Outage;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.FaultTree;
+import org.quorate.analysis.paths.Members;
+import org.quorate.analysis.paths.Outage;
 import org.quorate.model.Machine;
 import org.quorate.simulate.quorum.Partitioning.Partition;
 import org.quorate.simulate.schedule.FreshStart;
@@ -33,7 +34,7 @@ public final class NodeLosses {
         this.placement = placement;
         boolean isQnetdReached = reachesQnetd(after(List.of()));
         for (Node node : facts.nodes().clusterNodes()) {
-            Outage alone = facts.faultTree().outage(List.of(Part.of(node.element())));
+            Outage alone = FaultTree.of(facts).outage(List.of(Part.of(node.element())));
             Partitioning withMachine = after(List.of(node.name()));
             if (!partitioning(alone).equals(withMachine) || (isQnetdReached && !reachesQnetd(withMachine))) {
                 carriers.add(node.name());
@@ -42,7 +43,7 @@ public final class NodeLosses {
     }
 
     static NodeLosses of(Facts facts) {
-        return facts.keep(NodeLosses.class, () -> facts.members().runsOwnQnetd()
+        return facts.keep(NodeLosses.class, () -> Members.of(facts).runsOwnQnetd()
                 ? of(facts, FreshStart.of(facts).startup()) : new NodeLosses(facts, Optional.empty()));
     }
 
@@ -64,7 +65,7 @@ public final class NodeLosses {
 
     /// Returns the same membership as a prediction.
     Partitioning partitioning(Outage outage) {
-        Members members = facts.members();
+        Members members = Members.of(facts);
         BitSet up = members.alive(outage.numbers());
         return Partitioning.of(members, members.partitions(up, outage, List.of()).partitions(), members.toQnetd(up, outage, placement));
     }
@@ -73,7 +74,7 @@ public final class NodeLosses {
     Partitioning after(Collection<String> nodes) {
         List<Part> parts =
                 facts.nodes().clusterNodes().stream().filter(node -> nodes.contains(node.name())).map(node -> part(facts, node)).toList();
-        return partitioning(facts.faultTree().outage(parts));
+        return partitioning(FaultTree.of(facts).outage(parts));
     }
 
     /// Returns what remains of a partition that loses some of its nodes.

@@ -6,7 +6,7 @@ import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import org.quorate.analysis.Members;
+import org.quorate.analysis.paths.Members;
 
 /// Which cluster nodes are up and hear each other after an event. A node in no partition is down; one that was down has
 /// started afresh.

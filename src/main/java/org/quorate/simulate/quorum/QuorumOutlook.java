@@ -12,8 +12,9 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Lazy;
-import org.quorate.analysis.Outage;
+import org.quorate.analysis.paths.Members;
+import org.quorate.analysis.paths.Outage;
+import org.quorate.analysis.work.Lazy;
 import org.quorate.simulate.quorum.Partitioning.Partition;
 import org.quorate.simulate.quorum.VoteRules.Voter;
 import org.quorate.simulate.schedule.Startup;
@@ -51,7 +52,7 @@ public final class QuorumOutlook {
 
     /// The same with the resources on other nodes than after a fresh start. That matters if one of them provides the qnetd host.
     public QuorumOutlook placedAs(Startup state) {
-        return facts.members().runsOwnQnetd()
+        return Members.of(facts).runsOwnQnetd()
                 ? new QuorumOutlook(facts, running, down, new Lazy<>(() -> NodeLosses.of(facts, state))) : this;
     }
 

@@ -9,8 +9,9 @@ import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FailureDomain;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.domains.FailureDomain;
+import org.quorate.analysis.domains.FailureDomains;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.model.ElementId;
 import org.quorate.text.Names;
 
@@ -125,11 +126,12 @@ public record QuorumTable(List<Row> byCount, List<Row> byLoss, boolean lastIsRes
 
     private static List<Row> byLoss(Facts facts, QuorumOutlook outlook) {
         List<Row> rows = new ArrayList<>();
-        for (FailureDomain domain : facts.failureDomains().withSiteLinks()) {
-            rows.add(row(domain.kind().term() + " " + domain.name(), Optional.of(domain.element()), outlook.after(facts.failureDomains().outage(domain))));
+        for (FailureDomain domain : FailureDomains.of(facts).withSiteLinks()) {
+            rows.add(row(domain.kind().term() + " " + domain.name(), Optional.of(domain.element()),
+                    outlook.after(FailureDomains.of(facts).outage(domain))));
         }
         for (Node node : facts.nodes().clusterNodes()) {
-            if (node.machine().flatMap(facts.failureDomains()::find).isEmpty()) {
+            if (node.machine().flatMap(FailureDomains.of(facts)::find).isEmpty()) {
                 rows.add(row("node " + node.name(), Optional.of(node.element()), outlook.afterFailureOf(List.of(node.name()))));
             }
         }

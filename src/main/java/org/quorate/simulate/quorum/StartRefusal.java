@@ -1,12 +1,13 @@
 package org.quorate.simulate.quorum;
 
 import java.util.Optional;
-import org.quorate.analysis.Addresses;
-import org.quorate.analysis.CorosyncRefusals;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Links;
-import org.quorate.analysis.Unread;
-import org.quorate.analysis.Votes;
+import org.quorate.analysis.addresses.Addresses;
+import org.quorate.analysis.corosync.CorosyncRefusals;
+import org.quorate.analysis.corosync.Encryption;
+import org.quorate.analysis.paths.Links;
+import org.quorate.analysis.values.Unread;
+import org.quorate.analysis.votes.Votes;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Corosync;
 import org.quorate.model.QuorumDevice;
@@ -50,7 +51,7 @@ final class StartRefusal {
             return Optional.of("quorum provider " + corosync.quorumProvider() + " does not exist");
         }
         boolean read = !corosync.layout().isEmpty();
-        if (read && facts.links().isKnet() && facts.topology().all(ClusterNode.class).anyMatch(node -> node.nodeId().isEmpty())) {
+        if (read && Links.of(facts).isKnet() && facts.topology().all(ClusterNode.class).anyMatch(node -> node.nodeId().isEmpty())) {
             return Optional.of("knet requires a nodeid for each node");
         }
         Optional<String> none = facts.topology().all(ClusterNode.class).flatMap(node -> node.addresses().stream())
@@ -58,14 +59,15 @@ final class StartRefusal {
         if (none.isPresent()) {
             return none.map("\"%s\" is not a valid address"::formatted);
         }
-        if (facts.links().count() > facts.links().most()) {
-            return Optional.of("%d links are configured, but %s supports only %d".formatted(facts.links().count(), facts.links().transport(), facts.links().most()));
+        if (Links.of(facts).count() > Links.of(facts).most()) {
+            return Optional.of("%d links are configured, but %s supports only %d".formatted(Links.of(facts).count(),
+                    Links.of(facts).transport(), Links.of(facts).most()));
         }
-        if (read && facts.links().isKnet() && facts.topology().all(ClusterNode.class)
+        if (read && Links.of(facts).isKnet() && facts.topology().all(ClusterNode.class)
                 .map(Links::countOf).filter(links -> links > 0).distinct().count() > 1) {
             return Optional.of("the nodes have different numbers of links");
         }
-        Optional<String> unfit = facts.encryption().flatMap(encryption -> encryption.refusal(facts.links()))
+        Optional<String> unfit = Encryption.of(facts).flatMap(encryption -> encryption.refusal(Links.of(facts)))
                 .or(() -> CorosyncRefusals.of(facts).map(CorosyncRefusals.Refusal::text).findFirst());
         if (unfit.isPresent()) {
             return unfit;

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.quorate.analysis.Lazy;
+import org.quorate.analysis.work.Lazy;
 import org.quorate.simulate.quorum.Partitioning.Partition;
 
 /// Where the votes stand: what each node that is up has come to know, and the quorum device. The order of events is the

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Lazy;
+import org.quorate.analysis.work.Lazy;
 import org.quorate.finding.Finding;
 import org.quorate.simulate.quorum.VoteRules;
 import org.quorate.simulate.safety.Price.Kind;

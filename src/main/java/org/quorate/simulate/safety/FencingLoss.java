@@ -11,12 +11,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceAgent;
-import org.quorate.analysis.Fencing;
-import org.quorate.analysis.FencingMatrix;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.RemoteWatchdogs;
-import org.quorate.analysis.Verdict;
+import org.quorate.analysis.fencing.FenceAgent;
+import org.quorate.analysis.fencing.Fencing;
+import org.quorate.analysis.fencing.availability.FencingMatrix;
+import org.quorate.analysis.fencing.availability.RemoteWatchdogs;
+import org.quorate.analysis.fencing.availability.Verdict;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.fencing.Outlets;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
@@ -34,10 +34,10 @@ final class FencingLoss {
     /// Finds the devices that helped to fence a remaining node, and no longer do.
     static List<Price> lostMethods(Facts before, Facts after) {
         Map<ElementId, FencingMatrix.ByDevice> rows = new HashMap<>();
-        after.fencingMatrix().byDevice().forEach(row -> rows.put(row.node().element(), row));
+        FencingMatrix.of(after).byDevice().forEach(row -> rows.put(row.node().element(), row));
         Set<String> nodes = new LinkedHashSet<>();
         Set<String> devices = new LinkedHashSet<>();
-        for (FencingMatrix.ByDevice row : before.fencingMatrix().byDevice().toList()) {
+        for (FencingMatrix.ByDevice row : FencingMatrix.of(before).byDevice().toList()) {
             FencingMatrix.ByDevice now = rows.get(row.node().element());
             if (now == null) {
                 continue;
@@ -61,7 +61,7 @@ final class FencingLoss {
 
     /// Whether the host has left the PDU of a device, and its present PDUs fence it.
     private static boolean isReplacedPdu(String device, FencingMatrix.ByDevice now, Facts before, Facts after) {
-        Optional<Pdu> left = before.fencing().device(device).flatMap(before.fencePaths().wiring()::pdu);
+        Optional<Pdu> left = before.fencing().device(device).flatMap(before.fenceWiring()::pdu);
         List<Pdu> present = after.topology().find(now.node().machine(), Host.class).map(host -> Outlets.pdusOf(host, after.topology()))
                 .orElse(List.of());
         if (left.isEmpty() || present.isEmpty() || present.stream().anyMatch(pdu -> pdu.id().equals(left.get().id()))) {
@@ -101,7 +101,7 @@ final class FencingLoss {
 
     private static Set<Failure> failures(Facts facts) {
         Set<Failure> failures = new HashSet<>();
-        for (FencingMatrix.ByDevice row : facts.fencingMatrix().byDevice().toList()) {
+        for (FencingMatrix.ByDevice row : FencingMatrix.of(facts).byDevice().toList()) {
             List<Verdict.Reason> reasons = new ArrayList<>();
             row.ways().forEach(way -> reasons.addAll(way.verdict().reasons()));
             reasons.removeIf(reason -> reason.cause().kind() != Verdict.Kind.IMPOSSIBLE);

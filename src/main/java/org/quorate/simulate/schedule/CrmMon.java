@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.text.Count;
 
 /// What `crm_mon -1 -r` prints of a cluster, word for word and in its order. Left out is what nobody can predict: times, the DC's version.

@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.quorate.analysis.RuleContext;
+import org.quorate.analysis.expressions.RuleContext;
 import org.quorate.cib.XmlElement;
 import org.quorate.model.CibBoolean;
 

@@ -1,7 +1,7 @@
 package org.quorate.simulate.schedule;
 
 import java.util.Optional;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.nodes.Node;
 
 /// A node that must be fenced, according to a cluster status.
 ///

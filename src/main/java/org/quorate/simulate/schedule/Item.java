@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.quorate.analysis.PromotionScores;
+import org.quorate.analysis.replicas.PromotionScores;
 import org.quorate.cib.XmlElement;
 
 /// A resource as configured: a primitive, a group or clone with its instances, a bundle with its replicas. It is filled while a

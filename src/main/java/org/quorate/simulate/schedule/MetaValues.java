@@ -1,7 +1,7 @@
 package org.quorate.simulate.schedule;
 
 import org.jspecify.annotations.Nullable;
-import org.quorate.analysis.Durations;
+import org.quorate.analysis.values.Durations;
 import org.quorate.model.Numbers;
 
 /// Reads numbers and times from attributes.

@@ -5,8 +5,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import org.quorate.analysis.RuleContext;
-import org.quorate.analysis.RuleEvaluator;
+import org.quorate.analysis.expressions.RuleContext;
+import org.quorate.analysis.expressions.RuleEvaluator;
 import org.quorate.cib.XmlElement;
 import org.quorate.model.CibRule;
 

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
-import org.quorate.analysis.BuiltInAttributes;
+import org.quorate.analysis.expressions.BuiltInAttributes;
 
 /// The values of nodes' attributes, with those that Pacemaker makes itself.
 ///

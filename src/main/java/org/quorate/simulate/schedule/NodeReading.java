@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.RuleContext;
+import org.quorate.analysis.expressions.RuleContext;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.cib.XmlElement;
 import org.quorate.model.Numbers;
 

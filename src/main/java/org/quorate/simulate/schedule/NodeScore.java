@@ -3,7 +3,7 @@ package org.quorate.simulate.schedule;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.nodes.Node;
 
 /// The score of an instance on a node, as `crm_simulate --show-scores` prints it, and the terms that it consists of.
 ///

@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 import org.quorate.agents.SecretParameters;
-import org.quorate.analysis.Durations;
+import org.quorate.analysis.values.Durations;
 import org.quorate.cib.XmlElement;
 import org.quorate.model.Numbers;
 

@@ -2,7 +2,7 @@ package org.quorate.simulate.schedule;
 
 import java.util.List;
 import java.util.function.Predicate;
-import org.quorate.analysis.PacemakerVersion;
+import org.quorate.analysis.software.PacemakerVersion;
 
 /// The steps of placement that differ between Pacemaker versions. No other part of the scheduler asks for the version to place a resource.
 sealed interface PlacementRules permits EarlierPlacement, CurrentPlacement {

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.quorate.agents.AgentDescriptions;
-import org.quorate.analysis.RuleEvaluator;
+import org.quorate.analysis.expressions.RuleEvaluator;
 import org.quorate.cib.XmlElement;
 
 /// Reads a [SchedulingProblem] from a CIB.

@@ -1,6 +1,6 @@
 package org.quorate.simulate.schedule;
 
-import org.quorate.analysis.Durations;
+import org.quorate.analysis.values.Durations;
 import org.quorate.model.Cluster;
 
 /// The time after which Pacemaker runs the scheduler although nothing has happened.

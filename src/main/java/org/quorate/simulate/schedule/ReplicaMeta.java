@@ -3,7 +3,7 @@ package org.quorate.simulate.schedule;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.quorate.analysis.ReplicaSet;
+import org.quorate.analysis.replicas.ReplicaSet;
 
 /// Passes the design's replicas to the scheduler, which reads only a CIB, as meta attributes that are never exported.
 final class ReplicaMeta {

@@ -1,6 +1,6 @@
 package org.quorate.simulate.schedule;
 
-import org.quorate.analysis.LongWork;
+import org.quorate.analysis.work.LongWork;
 import org.quorate.simulate.work.WorkCounter;
 
 /// Decides where everything runs.

@@ -1,7 +1,7 @@
 package org.quorate.simulate.schedule;
 
 import java.util.Map;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.nodes.Node;
 
 /// A node as the configuration knows it.
 ///

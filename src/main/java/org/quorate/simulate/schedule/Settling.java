@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.quorate.agents.RuntimeValue;
-import org.quorate.analysis.PromotionScores;
+import org.quorate.analysis.replicas.PromotionScores;
 
 /// What becomes of a state when the scheduler has its way.
 final class Settling {

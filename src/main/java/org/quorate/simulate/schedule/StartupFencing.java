@@ -7,12 +7,13 @@ import java.util.Optional;
 import java.util.Set;
 import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceAgent;
-import org.quorate.analysis.FenceDevice;
-import org.quorate.analysis.Fencing;
-import org.quorate.analysis.Gap;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.RemoteWatchdogs;
+import org.quorate.analysis.fencing.FenceAgent;
+import org.quorate.analysis.fencing.FenceDevice;
+import org.quorate.analysis.fencing.Fencing;
+import org.quorate.analysis.fencing.availability.FencePaths;
+import org.quorate.analysis.fencing.availability.RemoteWatchdogs;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.unknown.Gap;
 import org.quorate.model.ClusterNode;
 
 /// Finds the fencing that a cold start needs and that no device can do. The scheduler plans it anyway, and the starts wait for it.
@@ -94,6 +95,6 @@ public final class StartupFencing {
     private static boolean lacksDevice(Facts facts, String node) {
         Fencing fencing = facts.fencing();
         return fencing.isEnabled() && fencing.isKnown() && !fencing.devices().isEmpty()
-                && fencing.covering(node).allMatch(device -> facts.fencePaths().executors(device).isEmpty());
+                && fencing.covering(node).allMatch(device -> FencePaths.of(facts).executors(device).isEmpty());
     }
 }

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.cib.XmlElement;
 
 /// Writes a state as the `<status>` that a cluster in it would have, so that `crm_simulate` can start from it.

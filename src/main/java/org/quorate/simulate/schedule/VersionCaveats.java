@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.quorate.analysis.Gap;
-import org.quorate.analysis.PacemakerVersion;
+import org.quorate.analysis.software.PacemakerVersion;
+import org.quorate.analysis.unknown.Gap;
 import org.quorate.text.Names;
 
 /// Reports where the cluster's Pacemaker version may place resources differently from the prediction. Safe for several threads.

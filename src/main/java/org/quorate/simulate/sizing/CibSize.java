@@ -1,7 +1,7 @@
 package org.quorate.simulate.sizing;
 
 import java.nio.charset.StandardCharsets;
-import org.quorate.analysis.PacemakerVersion;
+import org.quorate.analysis.software.PacemakerVersion;
 import org.quorate.cib.XmlText;
 import org.quorate.simulate.schedule.Placed;
 import org.quorate.simulate.schedule.SchedulingProblem;

@@ -2,7 +2,7 @@ package org.quorate.simulate.sizing;
 
 import java.util.Optional;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Votes;
+import org.quorate.analysis.votes.Votes;
 import org.quorate.model.ClusterPart;
 import org.quorate.simulate.Placement;
 import org.quorate.simulate.schedule.FreshStart;

@@ -1,9 +1,9 @@
 package org.quorate.simulate.sweep;
 
 import java.util.List;
-import org.quorate.analysis.Verdict;
-import org.quorate.analysis.Verdict.Cause;
-import org.quorate.analysis.Verdict.Kind;
+import org.quorate.analysis.fencing.availability.Verdict;
+import org.quorate.analysis.fencing.availability.Verdict.Cause;
+import org.quorate.analysis.fencing.availability.Verdict.Kind;
 
 /// What is known about the fencing of a node or about one level, from best to worst. It selects the mark in every picture and table.
 /// Unlike [Kind], it tells missing hardware data from a missing device.

@@ -9,10 +9,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Lazy;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Outage;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.FaultTree;
+import org.quorate.analysis.paths.Outage;
+import org.quorate.analysis.work.Lazy;
 import org.quorate.model.Constraint;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.Primitive;
@@ -67,7 +68,7 @@ public final class CombinedFailures {
         needsOutcome = whatIf.hasEffectsBeyondPlacement();
         Facts facts = whatIf.facts();
         unfenceable = new UnfenceableNodes(facts, whatIf.running());
-        List<Part> parts = facts.faultTree().parts();
+        List<Part> parts = FaultTree.of(facts).parts();
         IntStream.range(0, parts.size()).filter(i -> decides(parts.get(i), facts.topology())).forEach(deciding::set);
         Set<String> constrained = facts.topology().all(Constraint.class).filter(each -> !(each instanceof LocationConstraint))
                 .flatMap(each -> each.resources().stream()).collect(Collectors.toSet());
@@ -91,7 +92,7 @@ public final class CombinedFailures {
     /// A single failure has its own result, which the combinations with the same outage then share.
     Effect effect(List<Event> events) {
         if (events.size() > 1) {
-            Outage outage = whatIf.facts().faultTree().outage(FailureList.parts(events));
+            Outage outage = FaultTree.of(whatIf.facts()).outage(FailureList.parts(events));
             return known.computeIfAbsent(key(outage), _ -> predict(events, whatIf.plan(outage)));
         }
         FencingPlan plan = singles.plan(events);

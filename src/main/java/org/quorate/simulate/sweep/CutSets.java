@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Outage;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.Outage;
 import org.quorate.simulate.whatif.event.Event;
 
 /// The smallest sets of parts that do harm: the set does, and none of its proper subsets. Sets come in the order of their size; the

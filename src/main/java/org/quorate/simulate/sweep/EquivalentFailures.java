@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Lazy;
+import org.quorate.analysis.work.Lazy;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.quorum.PartitionVotes;
 import org.quorate.simulate.schedule.PathLimits;

@@ -9,9 +9,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Part;
-import org.quorate.analysis.Preferences;
+import org.quorate.analysis.constraints.Preferences;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.FaultTree;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.sweep.EquivalentFailures.OutcomeKey;
 import org.quorate.simulate.whatif.WhatIf;
@@ -34,7 +35,8 @@ public final class EquivalentRemotes {
         Map<String, List<String>> others = new HashMap<>();
         cells.forEach((cell, nodes) -> {
             List<Optional<OutcomeKey>> failures = nodes.stream()
-                    .map(node -> equivalents.outcomeKey(whatIf.plan(facts.faultTree().outage(List.of(Part.of(node.element())))))).toList();
+                    .map(node -> equivalents.outcomeKey(whatIf.plan(FaultTree.of(facts).outage(List.of(Part.of(node.element()))))))
+                    .toList();
             if (!open.contains(cell) && failures.stream().allMatch(Optional::isPresent)) {
                 List<Node> example = examples.putIfAbsent(failures, nodes);
                 for (int i = 0; example != null && i < nodes.size(); i++) {

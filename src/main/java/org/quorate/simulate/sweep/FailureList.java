@@ -8,10 +8,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.quorate.analysis.Actions;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.Endpoints;
+import org.quorate.analysis.paths.FaultTree;
+import org.quorate.analysis.resources.Actions;
 import org.quorate.model.Bundle;
 import org.quorate.model.DirectCable;
 import org.quorate.model.Element;
@@ -52,13 +54,13 @@ public final class FailureList {
         add(FailureKind.NETWORK, whole(Switch.class));
         add(FailureKind.STORAGE, whole(SharedStorage.class));
         add(FailureKind.HOST, whole(Host.class));
-        add(FailureKind.HOST, whole(VirtualMachine.class).filter(vm -> !facts.endpoints().isManagedVm(vm)));
+        add(FailureKind.HOST, whole(VirtualMachine.class).filter(vm -> !Endpoints.of(facts).isManagedVm(vm)));
         addWithoutKind(whole(VirtualMachine.class));
         addWithoutKind(facts.topology().all(Host.class).filter(host -> host.controller().isPresent()).map(Host::id).map(Part::controller));
         add(FailureKind.HOST, facts.nodes().all().stream().filter(node -> node.kind() != Node.Kind.GUEST && node.machine().isEmpty())
                 .map(node -> Part.of(node.element())));
         addWithoutKind(facts.topology().fenceDevices().map(device -> Part.of(device.id())));
-        addWithoutKind(facts.faultTree().cloudApis().stream());
+        addWithoutKind(FaultTree.of(facts).cloudApis().stream());
         add(FailureKind.HOST, facts.topology().quorumDevice().stream().filter(this::lacksHost).map(device -> Part.of(device.id())));
         addWithoutKind(whole(QuorumDevice.class));
         add(FailureKind.NETWORK, parts(Part.Aspect.PORT).filter(this::hasCable));
@@ -119,7 +121,7 @@ public final class FailureList {
     }
 
     private boolean lacksHost(QuorumDevice device) {
-        return facts.topology().find(facts.endpoints().place(device), Machine.class).isEmpty();
+        return facts.topology().find(Endpoints.of(facts).place(device), Machine.class).isEmpty();
     }
 
     private List<Event> failing(Predicate<Part> which) {
@@ -131,7 +133,8 @@ public final class FailureList {
     }
 
     private void addWithoutKind(Stream<Part> parts) {
-        parts.filter(part -> facts.faultTree().number(part).isPresent()).forEachOrdered(part -> kinds.putIfAbsent(part, Optional.empty()));
+        parts.filter(part -> FaultTree.of(facts).number(part).isPresent()).forEachOrdered(part -> kinds.putIfAbsent(part, Optional
+                .empty()));
     }
 
     private Stream<Part> whole(Class<? extends Element> type) {
@@ -139,7 +142,7 @@ public final class FailureList {
     }
 
     private Stream<Part> parts(Part.Aspect aspect) {
-        return facts.faultTree().parts().stream().filter(part -> part.aspect() == aspect);
+        return FaultTree.of(facts).parts().stream().filter(part -> part.aspect() == aspect);
     }
 
     private List<Event> crashes(ClusterCondition condition) {

@@ -9,10 +9,10 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FencingMatrix;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Verdict;
-import org.quorate.analysis.Verdict.Kind;
+import org.quorate.analysis.fencing.availability.FencingMatrix;
+import org.quorate.analysis.fencing.availability.Verdict;
+import org.quorate.analysis.fencing.availability.Verdict.Kind;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 

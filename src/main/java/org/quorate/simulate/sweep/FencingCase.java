@@ -5,12 +5,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceAgent;
-import org.quorate.analysis.FenceAvailability;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Outage;
-import org.quorate.analysis.Part;
-import org.quorate.analysis.effect.FenceEffects;
+import org.quorate.analysis.fencing.FenceAgent;
+import org.quorate.analysis.fencing.availability.FenceAvailability;
+import org.quorate.analysis.fencing.effect.FenceEffects;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.Endpoints;
+import org.quorate.analysis.paths.FaultTree;
+import org.quorate.analysis.paths.Outage;
 import org.quorate.model.Host;
 import org.quorate.model.Network;
 import org.quorate.model.Rack;
@@ -47,7 +49,7 @@ public enum FencingCase {
                 Optional<Host> physical = host.or(() -> topology.find(vm.flatMap(VirtualMachine::host), Host.class));
                 yield topology.find(physical.flatMap(Host::place), Rack.class).map(rack -> List.of(Part.of(rack.id())));
             }
-            case SITE -> facts.endpoints().of(node).site().map(site -> List.of(Part.of(site)));
+            case SITE -> Endpoints.of(facts).of(node).site().map(site -> List.of(Part.of(site)));
         };
     }
 
@@ -62,12 +64,12 @@ public enum FencingCase {
         if (parts.isEmpty()) {
             return false;
         }
-        Supplier<Outage> computation = () -> facts.faultTree().outage(parts.get());
+        Supplier<Outage> computation = () -> FaultTree.of(facts).outage(parts.get());
         Outage outage = isPlace() ? facts.keep(Outage.class, parts.get(), computation) : computation.get();
         if (facts.nodes().clusterNodes().stream().noneMatch(outage::works)) {
             return false;
         }
-        FenceAvailability fencing = facts.fenceAvailability();
+        FenceAvailability fencing = FenceAvailability.of(facts);
         return !fencing.canFence(node, outage) || FenceEffects.of(facts).misses(node, () -> fencing.outlook(node, outage))
                 || (isPlace() && !QuorumOutlook.of(facts).after(outage).isQuorate());
     }

@@ -7,20 +7,22 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceAvailability;
-import org.quorate.analysis.FencingMatrix;
-import org.quorate.analysis.FencingMatrix.ByDevice;
-import org.quorate.analysis.FencingMatrix.Row;
-import org.quorate.analysis.FencingMatrix.Way;
-import org.quorate.analysis.FencingMatrix.WithHost;
-import org.quorate.analysis.Lazy;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Outage;
-import org.quorate.analysis.Part;
-import org.quorate.analysis.Verdict;
-import org.quorate.analysis.Verdict.Cause;
-import org.quorate.analysis.Verdict.Kind;
-import org.quorate.analysis.effect.FenceEffects;
+import org.quorate.analysis.fencing.availability.FenceAvailability;
+import org.quorate.analysis.fencing.availability.FencePaths;
+import org.quorate.analysis.fencing.availability.FencingMatrix;
+import org.quorate.analysis.fencing.availability.FencingMatrix.ByDevice;
+import org.quorate.analysis.fencing.availability.FencingMatrix.Row;
+import org.quorate.analysis.fencing.availability.FencingMatrix.Way;
+import org.quorate.analysis.fencing.availability.FencingMatrix.WithHost;
+import org.quorate.analysis.fencing.availability.Verdict;
+import org.quorate.analysis.fencing.availability.Verdict.Cause;
+import org.quorate.analysis.fencing.availability.Verdict.Kind;
+import org.quorate.analysis.fencing.effect.FenceEffects;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.FaultTree;
+import org.quorate.analysis.paths.Outage;
+import org.quorate.analysis.work.Lazy;
 import org.quorate.simulate.quorum.NodeLosses;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.fencing.FencingPlan;
@@ -52,14 +54,14 @@ public final class NodeFenceability {
     public static NodeFenceability of(Facts facts, Node node) {
         Facts fresh = facts.withoutStatus();
         return fresh.keep(NodeFenceability.class, node, () -> new NodeFenceability(fresh, node.kind() == Node.Kind.GUEST
-                ? fresh.fencingMatrix().withHost().filter(row -> row.node().equals(node)).findFirst().orElseThrow()
-                : FencingMatrix.rowOf(node, fresh.fencing(), fresh.fencePaths())));
+                ? FencingMatrix.of(fresh).withHost().filter(row -> row.node().equals(node)).findFirst().orElseThrow()
+                : FencingMatrix.rowOf(node, fresh.fencing(), FencePaths.of(fresh))));
     }
 
     /// Returns the answers for all nodes, with the guest nodes last.
     public static List<NodeFenceability> ofAll(Facts facts) {
         Facts fresh = facts.withoutStatus();
-        return fresh.fencingMatrix().rows().stream().map(row -> of(fresh, row)).toList();
+        return FencingMatrix.of(fresh).rows().stream().map(row -> of(fresh, row)).toList();
     }
 
     /// Returns the rows of [#ofAll].
@@ -78,7 +80,7 @@ public final class NodeFenceability {
         Optional<Verdict.Reason> earlier = Optional.empty();
         boolean isDecided = false;
         for (Way way : row.ways()) {
-            boolean succeeds = facts.fenceAvailability().reportsSuccess(row.node(), way);
+            boolean succeeds = FenceAvailability.of(facts).reportsSuccess(row.node(), way);
             Optional<Verdict.Reason> miss = !succeeds ? Optional.empty() : FenceEffects.of(facts).miss(row.node(), way.devices())
                     .map(found -> new Verdict.Reason(found.cause(), found.reason()));
             Optional<Verdict.Reason> added = earlier.or(() -> miss).filter(reason -> !way.verdict().has(reason.cause()));
@@ -106,12 +108,12 @@ public final class NodeFenceability {
     private static ByDevice afterOwnFailure(Facts facts, ByDevice row) {
         Part failed = NodeLosses.part(facts, row.node());
         // Fencing that needs no running resource works in every placement, and saves the simulation.
-        FenceAvailability withoutResources = facts.fenceAvailability().withPlacement(Map.of());
+        FenceAvailability withoutResources = FenceAvailability.of(facts).withPlacement(Map.of());
         if (!row.verdict().isPossible()) {
             return row;
         }
         FenceEffects effects = FenceEffects.of(facts);
-        Outage outage = facts.faultTree().outage(List.of(failed));
+        Outage outage = FaultTree.of(facts).outage(List.of(failed));
         if (withoutResources.canFence(row.node(), outage) && !effects.misses(row.node(), () -> withoutResources.outlook(row.node(),
                 outage))) {
             return row;

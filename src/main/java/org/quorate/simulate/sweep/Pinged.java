@@ -8,7 +8,8 @@ import java.util.Optional;
 import java.util.Set;
 import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Unreachable;
+import org.quorate.analysis.paths.Flows;
+import org.quorate.analysis.paths.Unreachable;
 import org.quorate.model.Ordered;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
@@ -33,7 +34,7 @@ public record Pinged(String address, List<String> by, List<String> lost, Map<Str
         Facts facts = whatIf.facts();
         Map<String, Set<String>> targets = new LinkedHashMap<>();
         facts.primitives(AgentTrait.PING).forEach(ping -> facts.nodes().all().stream().limit(1)
-                .flatMap(node -> facts.flows().of(ping, node).stream()).flatMap(flow -> flow.destinations().getFirst().address().stream())
+                .flatMap(node -> Flows.of(facts).of(ping, node).stream()).flatMap(flow -> flow.destinations().getFirst().address().stream())
                 .forEach(address -> targets.computeIfAbsent(address, _ -> new LinkedHashSet<>()).add(ping.name())));
         return targets.entrySet().stream().map(each -> simulate(whatIf, each.getKey(), List.copyOf(each.getValue()))).toList();
     }

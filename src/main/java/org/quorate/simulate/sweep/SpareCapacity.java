@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
-import org.quorate.analysis.Capacity;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.capacity.Capacity;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 import org.quorate.simulate.schedule.Assignment;
@@ -28,7 +28,7 @@ final class SpareCapacity {
     }
 
     SpareCapacity(Facts facts, List<Resource> services) {
-        Capacity capacity = facts.capacity();
+        Capacity capacity = Capacity.of(facts);
         known = capacity.isKnown() && capacity.allUnsized().isEmpty();
         facts.nodes().clusterNodes().stream().filter(node -> !facts.nodes().isStandby(node.name())).forEach(node -> offers.put(node.name(), capacity.offer(node)));
         Map<String, String> owners = new HashMap<>();

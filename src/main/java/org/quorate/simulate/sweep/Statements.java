@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.quorate.address.IpAddress;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Prerequisite;
+import org.quorate.analysis.agents.Prerequisite;
 import org.quorate.cib.XmlElement;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.NvSet;

@@ -9,12 +9,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentTrait;
 import org.quorate.agents.Verb;
-import org.quorate.analysis.CloudZones;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceAgent;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.RemoteWatchdogs;
-import org.quorate.analysis.StorageUse;
+import org.quorate.analysis.domains.CloudZones;
+import org.quorate.analysis.fencing.FenceAgent;
+import org.quorate.analysis.fencing.availability.FencingMatrix;
+import org.quorate.analysis.fencing.availability.RemoteWatchdogs;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.StorageUse;
 import org.quorate.model.Primitive;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.VirtualMachine;
@@ -45,7 +46,7 @@ public record SweepAssumptions(List<String> quorum, List<String> fencing, List<S
 
     public static SweepAssumptions of(Facts facts) {
         return new SweepAssumptions(ofQuorum(facts).stream().toList(),
-                Stream.of(ofFencing(facts), ofZones(facts), ofWatchdogs(facts), facts.fencingMatrix().unconfirmed(_ -> true).stream())
+                Stream.of(ofFencing(facts), ofZones(facts), ofWatchdogs(facts), FencingMatrix.of(facts).unconfirmed(_ -> true).stream())
                         .flatMap(each -> each).toList(),
                 ofStorage(facts).stream().toList(), ofHosts(facts).stream().toList());
     }

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.hardware.Part;
 import org.quorate.model.Ordered;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.impact.ServiceEffect;

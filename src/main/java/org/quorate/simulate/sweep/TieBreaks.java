@@ -4,7 +4,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Preferences;
+import org.quorate.analysis.constraints.Preferences;
 import org.quorate.model.Bundle;
 import org.quorate.model.Clone;
 import org.quorate.model.Constraint;

@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.VolumeWriters;
+import org.quorate.analysis.storage.VolumeWriters;
 import org.quorate.model.ElementId;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;

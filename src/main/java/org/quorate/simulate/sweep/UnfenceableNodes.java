@@ -3,13 +3,14 @@ package org.quorate.simulate.sweep;
 import java.util.List;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FailureIndex;
-import org.quorate.analysis.FenceAvailability;
-import org.quorate.analysis.Lazy;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Outage;
-import org.quorate.analysis.Votes;
-import org.quorate.analysis.effect.FenceEffects;
+import org.quorate.analysis.domains.FailureIndex;
+import org.quorate.analysis.fencing.availability.FenceAvailability;
+import org.quorate.analysis.fencing.effect.FenceEffects;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.FaultTree;
+import org.quorate.analysis.paths.Outage;
+import org.quorate.analysis.votes.Votes;
+import org.quorate.analysis.work.Lazy;
 import org.quorate.simulate.quorum.PartitionVotes;
 import org.quorate.simulate.whatif.state.ClusterCondition;
 
@@ -25,7 +26,7 @@ final class UnfenceableNodes {
         this.facts = facts;
         targets = facts.nodes().all().stream().filter(node -> node.kind() != Node.Kind.GUEST).toList();
         members = facts.nodes().clusterNodes().stream().filter(node -> start.up().contains(node.name())).toList();
-        withAllMembers = new Lazy<>(() -> new FailureIndex<>(facts.faultTree(), targets, (node, outage) -> fails(node, members, outage)));
+        withAllMembers = new Lazy<>(() -> new FailureIndex<>(FaultTree.of(facts), targets, (node, outage) -> fails(node, members, outage)));
     }
 
     List<Node> targets() {
@@ -40,7 +41,7 @@ final class UnfenceableNodes {
     }
 
     private boolean fails(Node target, List<Node> executors, Outage outage) {
-        FenceAvailability fencing = facts.fenceAvailability();
+        FenceAvailability fencing = FenceAvailability.of(facts);
         return !fencing.canFence(target, executors, outage)
                 || FenceEffects.of(facts).misses(target, () -> fencing.outlook(target, executors, outage));
     }

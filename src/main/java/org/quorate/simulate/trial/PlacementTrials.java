@@ -12,8 +12,9 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Lazy;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.capacity.Capacity;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.work.Lazy;
 import org.quorate.model.Clone;
 import org.quorate.model.ColocationConstraint;
 import org.quorate.model.Design;
@@ -51,7 +52,7 @@ public final class PlacementTrials {
     }
 
     public static PlacementTrials of(Facts facts) {
-        return new PlacementTrials(facts, facts.capacity().isHeeded(), () -> facts);
+        return new PlacementTrials(facts, Capacity.of(facts).isHeeded(), () -> facts);
     }
 
     /// Returns trials in which every node has enough capacity.

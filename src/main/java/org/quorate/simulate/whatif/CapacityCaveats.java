@@ -6,10 +6,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Gap;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.capacity.Capacity;
 import org.quorate.analysis.capacity.MeasuredCapacity;
 import org.quorate.analysis.capacity.MeasuredCapacity.Reading;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.unknown.Gap;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.schedule.Assignment;
 import org.quorate.simulate.whatif.ObjectGap.Subjects;
@@ -25,7 +26,7 @@ final class CapacityCaveats {
 
     /// @param placement the node of each instance before the events
     static Stream<Gap> gaps(Facts facts, Map<String, String> placement) {
-        if (!facts.capacity().isHeeded()) {
+        if (!Capacity.of(facts).isHeeded()) {
             return Stream.empty();
         }
         Map<String, Set<String>> nodes = placement.entrySet().stream().collect(Collectors

@@ -5,7 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Gap;
+import org.quorate.analysis.paths.Members;
+import org.quorate.analysis.unknown.Gap;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.outage.StartCircles;
 import org.quorate.simulate.whatif.placement.Course;
@@ -29,7 +30,7 @@ public final class ColdStartCaveats {
             return Optional.empty();
         }
         List<String> names = new ArrayList<>(StartCircles.of(facts).names());
-        if (!course.plan().isQuorate() && facts.members().runsOwnQnetd()) {
+        if (!course.plan().isQuorate() && Members.of(facts).runsOwnQnetd()) {
             facts.topology().quorumDevice().ifPresent(device -> names.add(device.name()));
         }
         return names.isEmpty() ? Optional.empty() : Optional.of(new Warning.StartCircle(names));

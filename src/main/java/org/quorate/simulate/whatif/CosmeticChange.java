@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.quorate.analysis.Addresses;
+import org.quorate.analysis.addresses.Addresses;
 import org.quorate.model.CibRule;
 import org.quorate.model.Components;
 import org.quorate.model.Element;

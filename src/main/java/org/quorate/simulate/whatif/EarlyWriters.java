@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.effect.WrittenVolumes;
+import org.quorate.analysis.fencing.effect.WrittenVolumes;
 import org.quorate.simulate.schedule.Action;
 import org.quorate.simulate.schedule.SchedulingProblem;
 import org.quorate.simulate.whatif.placement.Course;

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.hardware.Part;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.placement.Turn;
 import org.quorate.simulate.whatif.state.ClusterCondition;

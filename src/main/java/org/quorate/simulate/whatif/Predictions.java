@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Lazy;
+import org.quorate.analysis.work.Lazy;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.state.ClusterCondition;
 

@@ -8,12 +8,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Members;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Outage;
-import org.quorate.analysis.Part;
-import org.quorate.analysis.effect.FenceEffect;
-import org.quorate.analysis.effect.FenceEffects;
+import org.quorate.analysis.fencing.effect.FenceEffect;
+import org.quorate.analysis.fencing.effect.FenceEffects;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.FaultTree;
+import org.quorate.analysis.paths.Members;
+import org.quorate.analysis.paths.Outage;
 import org.quorate.model.QuorumDevice;
 import org.quorate.simulate.quorum.NodeLosses;
 import org.quorate.simulate.quorum.Partitioning;
@@ -51,7 +52,7 @@ record QnetdLoss(QuorumDevice device, Optional<FencingOutcome> fenced) {
         for (FencingOutcome fencing : planned.fenced()) {
             Set<Part> failed = new LinkedHashSet<>(after.failed());
             poweredOff(facts, fencing).ifPresent(failed::add);
-            if (isNeeded && !isReached(facts, remaining, facts.faultTree().outage(failed, after.unreachable()), before.placement())) {
+            if (isNeeded && !isReached(facts, remaining, FaultTree.of(facts).outage(failed, after.unreachable()), before.placement())) {
                 return Optional.of(new QnetdLoss(device.get(), Optional.of(fencing)));
             }
         }
@@ -64,7 +65,7 @@ record QnetdLoss(QuorumDevice device, Optional<FencingOutcome> fenced) {
     }
 
     private static boolean isReached(Facts facts, List<String> nodes, Outage outage, Map<String, String> placement) {
-        Members members = facts.members();
+        Members members = Members.of(facts);
         BitSet reaching = members.toQnetd(members.numbers(nodes), outage, Optional.of(placement));
         return !reaching.isEmpty();
     }

@@ -5,10 +5,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceAgent;
-import org.quorate.analysis.Gap;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.RemoteWatchdogs;
+import org.quorate.analysis.fencing.FenceAgent;
+import org.quorate.analysis.fencing.SbdFacts;
+import org.quorate.analysis.fencing.availability.RemoteWatchdogs;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.unknown.Gap;
 import org.quorate.simulate.whatif.fencing.FencingOutcome;
 import org.quorate.simulate.whatif.placement.Course;
 import org.quorate.simulate.whatif.placement.Fate;
@@ -41,7 +42,7 @@ final class RemoteResets {
         }
         return Optional.of(new Gap(VERSION, "no",
                 "The Pacemaker version is unknown: assuming %s or later. Otherwise, SBD can reset a remote node whose connection moves"
-                        .formatted(RemoteWatchdogs.BLIND_SINCE)));
+                        .formatted(SbdFacts.BLIND_SINCE)));
     }
 
     private static boolean isAssumedSafe(Facts facts, Node node) {

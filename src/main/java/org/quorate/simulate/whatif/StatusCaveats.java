@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.quorate.analysis.Gap;
+import org.quorate.analysis.unknown.Gap;
 import org.quorate.simulate.quorum.Tally;
 import org.quorate.simulate.quorum.VoteState;
 import org.quorate.simulate.schedule.LiveClusterState;

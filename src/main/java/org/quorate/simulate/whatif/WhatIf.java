@@ -12,15 +12,16 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Gap;
-import org.quorate.analysis.Members;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Outage;
-import org.quorate.analysis.Part;
-import org.quorate.analysis.Resources;
-import org.quorate.analysis.SlowOperations;
-import org.quorate.analysis.WatchdogWait;
 import org.quorate.analysis.faults.KnownFaults;
+import org.quorate.analysis.fencing.availability.WatchdogWait;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.operations.SlowOperations;
+import org.quorate.analysis.paths.FaultTree;
+import org.quorate.analysis.paths.Members;
+import org.quorate.analysis.paths.Outage;
+import org.quorate.analysis.resources.Resources;
+import org.quorate.analysis.unknown.Gap;
 import org.quorate.model.Names;
 import org.quorate.simulate.StartState;
 import org.quorate.simulate.quorum.VoteRules;
@@ -96,7 +97,7 @@ public final class WhatIf implements Baseline {
         this.problem = problem;
         words = new EventWords(facts, Names.of(facts.topology().elements()));
         order = new FencingOrder(facts);
-        Members members = facts.members();
+        Members members = Members.of(facts);
         Upkeep upkeep = new Upkeep(facts);
         outageStage = new OutageStage(facts, upkeep);
         membershipStage = new MembershipStage(members);
@@ -289,7 +290,7 @@ public final class WhatIf implements Baseline {
     private Failures failures(List<Event> events) {
         List<Part> parts = events.stream().filter(Event.Fail.class::isInstance).map(event -> ((Event.Fail) event).part()).toList();
         ClusterCondition before = running.withPaths(PathEffects.NONE);
-        return parts.size() == events.size() ? Failures.of(before, facts.faultTree().outage(parts)) : outageStage.after(before, events);
+        return parts.size() == events.size() ? Failures.of(before, FaultTree.of(facts).outage(parts)) : outageStage.after(before, events);
     }
 
     /// Predicts membership and fencing after any events.
@@ -332,7 +333,8 @@ public final class WhatIf implements Baseline {
                 .map(each -> Map.entry(each.node(), each.attempts()));
         Set<String> moved = outcomes.stream().flatMap(outcome -> Stream.concat(outcome.fates(Turn.MOVED), outcome.fates(Turn.MIGRATED)))
                 .map(Fate::resource).collect(Collectors.toSet());
-        return Stream.of(startGaps.stream(), facts.gaps().stream(), order.gap(fenced).stream(), new WatchdogWait(facts).gap(beforeWatchdog).stream(),
+        return Stream.of(startGaps.stream(), Gap.of(facts).stream(), order.gap(fenced).stream(), new WatchdogWait(facts)
+                .gap(beforeWatchdog).stream(),
                 PredictionCaveats.ofRemoteSbd(facts, outcomes).stream(), StartupFencing.gap(facts).stream(),
                 PathCaveats.ofCabling(facts, outcomes.stream().map(Outcome::after).toList()).stream(), PathCaveats.ofDisks(facts, moved).stream(),
                 versions.of(outcomes.stream().filter(outcome -> outcome.engine().equals(Assignment.BUILT_IN)).map(Outcome::decision).toList()),

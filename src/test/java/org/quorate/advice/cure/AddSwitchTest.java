@@ -10,10 +10,12 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.quorate.advice.Advise;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.NetworkPath;
-import org.quorate.analysis.Part;
-import org.quorate.analysis.PathAssumption;
-import org.quorate.analysis.hardware.HardwareKind;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.paths.Flows;
+import org.quorate.analysis.paths.NetworkPath;
+import org.quorate.analysis.paths.PathAssumption;
+import org.quorate.analysis.paths.Routes;
+import org.quorate.analysis.preparation.HardwareKind;
 import org.quorate.cli.GoalCases;
 import org.quorate.compose.cabling.CablePattern;
 import org.quorate.compose.cabling.CableRow;
@@ -204,8 +206,8 @@ class AddSwitchTest {
         Facts facts = Facts.of(first(new AddSwitch(), design, "sw-1"));
         Primitive vm = named(facts.topology(), Primitive.class, "vm-guest");
 
-        List<NetworkPath> paths = facts.flows().of(vm, facts.nodes().clusterNodes().getFirst()).stream()
-                .flatMap(flow -> facts.routes().of(flow, Map.of("vm-guest", "hv1")).paths().stream()).toList();
+        List<NetworkPath> paths = Flows.of(facts).of(vm, facts.nodes().clusterNodes().getFirst()).stream()
+                .flatMap(flow -> Routes.of(facts).of(flow, Map.of("vm-guest", "hv1")).paths().stream()).toList();
 
         assertThat(paths).isNotEmpty().flatExtracting(NetworkPath::assumptions).extracting(PathAssumption::kind)
                 .doesNotContain(PathAssumption.Kind.NO_UPLINK);

@@ -9,7 +9,7 @@ import java.lang.reflect.Proxy;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.quorate.advice.Advise;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.hardware.Part;
 import org.quorate.cli.GoalCases;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Fix;

@@ -14,8 +14,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.quorate.advice.Advise;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.capacity.Capacity;
+import org.quorate.analysis.fencing.availability.FenceDelays;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.compose.Draft;
 import org.quorate.compose.copying.PeerNode;
 import org.quorate.finding.Severity;
@@ -46,7 +48,7 @@ class NodeCuresTest {
         Facts after = Facts.of(finished(read("remote-nodes-full")).topology());
 
         assertThat(after.nodes().of(Node.Kind.REMOTE)).hasSize(2)
-                .allSatisfy(node -> assertThat(after.capacity().offer(node)).isEqualTo(Map.of("memory", 96 * 1024)));
+                .allSatisfy(node -> assertThat(Capacity.of(after).offer(node)).isEqualTo(Map.of("memory", 96 * 1024)));
     }
 
     @Test
@@ -54,7 +56,7 @@ class NodeCuresTest {
         Design draft = read("remote-nodes-full", "memory: 65536", "cpu: 16", "memory: 49152", "cpu: 12");
         Facts after = Facts.of(finished(draft).topology());
 
-        assertThat(after.capacity().offer(after.nodes().find("r3").orElseThrow())).isEqualTo(Map.of("cpu", 16));
+        assertThat(Capacity.of(after).offer(after.nodes().find("r3").orElseThrow())).isEqualTo(Map.of("cpu", 16));
         assertThat(after.fencing().device("fence-r3").orElseThrow().address()).contains("198.51.100.23");
         assertThat(Advise.first(draft).text()).contains("Add the remote node r3").doesNotContain("Add the node r3");
         assertThat(Advise.first(draft).edit().assumed()).contains(new Assumed("address of r3", "192.0.2.23"),
@@ -135,6 +137,6 @@ class NodeCuresTest {
 
         assertThat(result.goals().misses()).isEmpty();
         assertThat(facts.nodes().clusterNodes()).hasSize(2).allMatch(facts.fencing()::isCovered);
-        assertThat(facts.fenceDelays().isRace()).isFalse();
+        assertThat(FenceDelays.of(facts).isRace()).isFalse();
     }
 }

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.advice.Advise;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.hardware.Part;
 import org.quorate.designfile.DesignText;
 import org.quorate.designfile.yaml.Comments;
 import org.quorate.finding.UnusableFileException;

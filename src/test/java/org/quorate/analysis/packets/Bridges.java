@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.RealTool;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.hardware.Part;
 
 /// Linux bridges and the veth cables between them, which exist in a new network namespace while packets are sent.
 final class Bridges {

@@ -10,7 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.hardware.Part;
 import org.quorate.analysis.packets.Bridges.Bridge;
 import org.quorate.analysis.packets.Bridges.Plug;
 import org.quorate.model.ElementId;

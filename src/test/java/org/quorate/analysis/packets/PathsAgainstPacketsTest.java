@@ -18,12 +18,15 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Flow;
-import org.quorate.analysis.Outage;
-import org.quorate.analysis.Part;
-import org.quorate.analysis.Route;
+import org.quorate.analysis.hardware.Part;
 import org.quorate.analysis.packets.Bridges.Packet;
 import org.quorate.analysis.packets.Probes.Probe;
+import org.quorate.analysis.paths.FaultTree;
+import org.quorate.analysis.paths.Flow;
+import org.quorate.analysis.paths.Flows;
+import org.quorate.analysis.paths.Outage;
+import org.quorate.analysis.paths.Route;
+import org.quorate.analysis.paths.Routes;
 import org.quorate.designfile.DesignFile;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Host;
@@ -55,10 +58,10 @@ class PathsAgainstPacketsTest {
     private record Measurement(String hostOfGuest, List<Probe> probes, List<List<Part>> failures, List<Set<Packet>> arrived) {
 
         List<Verdict> compareWith(Facts facts) {
-            List<Outage> outages = failures.stream().map(facts.faultTree()::outage).toList();
+            List<Outage> outages = failures.stream().map(FaultTree.of(facts)::outage).toList();
             List<Verdict> verdicts = new ArrayList<>();
             for (Probe probe : probes) {
-                Route route = facts.routes().of(probe.flow().apply(facts.flows()), Map.of("vm", hostOfGuest));
+                Route route = Routes.of(facts).of(probe.flow().apply(Flows.of(facts)), Map.of("vm", hostOfGuest));
                 for (int round = 0; round < failures.size(); round++) {
                     Route.Status status = route.state(outages.get(round)).status();
                     assertThat(route.isOpen(outages.get(round))).isEqualTo(status != Route.Status.CUT);

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import javafx.beans.property.SimpleBooleanProperty;
 import org.junit.jupiter.api.Test;
-import org.quorate.analysis.LongWork;
+import org.quorate.analysis.work.LongWork;
 import org.quorate.app.task.Freshness;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;

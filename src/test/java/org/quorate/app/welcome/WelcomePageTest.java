@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.MachineRole;
+import org.quorate.analysis.nodes.MachineRole;
 import org.quorate.app.Frames;
 import org.quorate.app.Stages;
 import org.quorate.app.action.Actions;
@@ -76,7 +76,7 @@ class WelcomePageTest {
         Facts facts = Facts.of(begun.getFirst().topology());
         assertThat(facts.topology().all(VirtualMachine.class).map(vm -> facts.nodes().role(vm.id())))
                 .containsExactly(MachineRole.MEMBER, MachineRole.OPAQUE, MachineRole.GUEST);
-        assertThat(facts.nodes().all()).anyMatch(node -> node.kind() == org.quorate.analysis.Node.Kind.REMOTE);
+        assertThat(facts.nodes().all()).anyMatch(node -> node.kind() == org.quorate.analysis.nodes.Node.Kind.REMOTE);
     }
 
     @Test

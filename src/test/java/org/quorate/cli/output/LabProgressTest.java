@@ -9,7 +9,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Outage;
+import org.quorate.analysis.paths.FaultTree;
+import org.quorate.analysis.paths.Outage;
 import org.quorate.lab.LabState;
 
 class LabProgressTest {
@@ -18,7 +19,7 @@ class LabProgressTest {
     void aSilenceNamesTheRunningActionsAtIntervals() {
         ByteArrayOutputStream text = new ByteArrayOutputStream();
         LabProgress progress = new LabProgress(new TextOutput(new PrintStream(text, true, StandardCharsets.UTF_8), Display.PLAIN));
-        Outage outage = Facts.of(Designs.cluster().design().topology()).faultTree().outage(List.of());
+        Outage outage = FaultTree.of(Facts.of(Designs.cluster().design().topology())).outage(List.of());
 
         for (long millis = 0; millis < 40_000; millis += 1_000) {
             progress.accept(new LabState(millis, false, outage, List.of(), List.of(), List.of(), List.of(), List.of(),
@@ -32,7 +33,7 @@ class LabProgressTest {
     void aSilenceWithoutActionsStatesTheLongestWait() {
         ByteArrayOutputStream text = new ByteArrayOutputStream();
         LabProgress progress = new LabProgress(new TextOutput(new PrintStream(text, true, StandardCharsets.UTF_8), Display.PLAIN));
-        Outage outage = Facts.of(Designs.cluster().design().topology()).faultTree().outage(List.of());
+        Outage outage = FaultTree.of(Facts.of(Designs.cluster().design().topology())).outage(List.of());
 
         progress.accept(new LabState(15_000, false, outage, List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), 80_000));
 

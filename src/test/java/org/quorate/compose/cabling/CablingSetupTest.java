@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.paths.Links;
 import org.quorate.designfile.DesignFile;
 import org.quorate.designfile.DesignText;
 import org.quorate.model.ClusterNode;
@@ -99,7 +100,7 @@ class CablingSetupTest {
     void namesTheSwitchOfASingleRing() throws Exception {
         CablingResult result = cabled(eightHosts(), row -> row.withWanted(row.link().equals(OptionalInt.of(1))));
 
-        assertThat(Facts.of(result.design().topology()).links().network(0)).contains(ElementId.of("ring1"));
+        assertThat(Links.of(Facts.of(result.design().topology())).network(0)).contains(ElementId.of("ring1"));
         assertThat(failures(result).harmful()).singleElement().matches(impact -> !impact.keepsQuorum());
     }
 

@@ -7,6 +7,7 @@ import static org.quorate.compose.drop.Room.id;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.quorate.analysis.paths.Links;
 import org.quorate.compose.Draft;
 import org.quorate.compose.Offer;
 import org.quorate.compose.drop.NewMachine;
@@ -77,7 +78,7 @@ class DirectPatternTest {
         Design design = cabled();
 
         assertLeftAlone(design);
-        assertThat(Room.facts(design).links().network(1)).contains(id("ring1"));
+        assertThat(Links.of(Room.facts(design)).network(1)).contains(id("ring1"));
         assertThat(DirectCable.all(design.topology())).flatMap(DirectCable::ends).map(end -> end.port().address().orElseThrow())
                 .containsExactly("10.0.1.11", "10.0.1.12", "10.0.3.11", "10.0.3.12");
         assertThat(get(design, ClusterNode.class, "n2").addresses()).endsWith("10.0.1.12");

@@ -15,7 +15,7 @@ import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.paths.MissingSiteLinks;
+import org.quorate.analysis.cabling.MissingSiteLinks;
 import org.quorate.compose.drop.Relocation;
 import org.quorate.compose.drop.Room;
 import org.quorate.designfile.DesignText;

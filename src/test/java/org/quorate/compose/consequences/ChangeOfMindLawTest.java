@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.quorate.ProofSize;
 import org.quorate.address.Subnet;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.MachineRole;
+import org.quorate.analysis.nodes.MachineRole;
 import org.quorate.compose.drop.RoleChange;
 import org.quorate.compose.drop.Room;
 import org.quorate.compose.impact.Impact;

@@ -11,7 +11,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.fencing.availability.FenceAvailability;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.paths.FaultTree;
 import org.quorate.app.action.Command;
 import org.quorate.app.panel.status.DesignSteps;
 import org.quorate.app.panel.status.Destination;
@@ -147,8 +149,8 @@ class EditConsequencesTest {
     }
 
     private static boolean canFence(Facts facts, Part... failed) {
-        return facts.fenceAvailability().canFence(facts.nodes().find("a").orElseThrow(), List.of(facts.nodes().find("b").orElseThrow()),
-                facts.faultTree().outage(List.of(failed)));
+        return FenceAvailability.of(facts).canFence(facts.nodes().find("a").orElseThrow(), List.of(facts.nodes().find("b").orElseThrow()),
+                FaultTree.of(facts).outage(List.of(failed)));
     }
 
     @Test

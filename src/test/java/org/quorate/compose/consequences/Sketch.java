@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.quorate.address.Subnet;
-import org.quorate.analysis.MachineRole;
+import org.quorate.analysis.nodes.MachineRole;
 import org.quorate.compose.Offer;
 import org.quorate.compose.cabling.ConnectionPorts;
 import org.quorate.compose.drop.PaletteItem;

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.Designs;
 import org.quorate.FixedDesigns;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceDevice;
+import org.quorate.analysis.fencing.FenceDevice;
 import org.quorate.compose.Offer;
 import org.quorate.compose.drop.Relocation;
 import org.quorate.compose.drop.Room;

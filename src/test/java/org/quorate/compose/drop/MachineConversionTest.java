@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.quorate.analysis.MachineRole;
+import org.quorate.analysis.nodes.MachineRole;
 import org.quorate.compose.Verdict;
 import org.quorate.designfile.DesignText;
 import org.quorate.designfile.yaml.Comments;

@@ -9,7 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.quorate.FixedDesigns;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.hardware.Part;
 import org.quorate.compose.Draft;
 import org.quorate.compose.Verdict;
 import org.quorate.compose.cabling.Patching;

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.quorate.Designs;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.compose.Verdict;
 import org.quorate.compose.services.ResourceSelection;
 import org.quorate.model.Components;

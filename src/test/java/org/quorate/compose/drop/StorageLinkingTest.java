@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.StorageUse;
+import org.quorate.analysis.paths.StorageUse;
 import org.quorate.model.Design;
 import org.quorate.model.Primitive;
 import org.quorate.model.SharedStorage;

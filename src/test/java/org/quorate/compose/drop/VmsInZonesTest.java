@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.paths.FaultTree;
 import org.quorate.compose.Draft;
 import org.quorate.compose.Verdict;
 import org.quorate.model.Design;
@@ -41,6 +42,6 @@ class VmsInZonesTest {
 
     @Test
     void itsFenceDeviceUsesACloud() {
-        assertThat(Facts.of(drop(design, PaletteItem.FENCE_DEVICE, vm(design).id()).topology()).faultTree().cloudApis()).hasSize(1);
+        assertThat(FaultTree.of(Facts.of(drop(design, PaletteItem.FENCE_DEVICE, vm(design).id()).topology())).cloudApis()).hasSize(1);
     }
 }

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.hardware.Part;
 import org.quorate.compose.fencing.Coverage.Failure;
 import org.quorate.designfile.DesignFile;
 import org.quorate.model.Design;

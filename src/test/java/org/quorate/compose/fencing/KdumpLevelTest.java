@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Verdict;
+import org.quorate.analysis.fencing.availability.FencingMatrix;
+import org.quorate.analysis.fencing.availability.Verdict;
 import org.quorate.compose.fencing.Coverage.Failure;
 import org.quorate.compose.fencing.PlannedLevel.Setting;
 import org.quorate.model.Design;
@@ -66,7 +67,7 @@ class KdumpLevelTest {
     void doesNotHideWhatIsUnknownAboutTheNextLevel() {
         Design design = Setups.of(Designs.cluster().nodes(3).fenceEach().design()).adding(FencingMethod.KDUMP).result().design();
 
-        assertThat(Facts.of(design.topology()).fencingMatrix().rows()).allMatch(row -> row.verdict().kind() == Verdict.Kind.UNKNOWN);
+        assertThat(FencingMatrix.of(Facts.of(design.topology())).rows()).allMatch(row -> row.verdict().kind() == Verdict.Kind.UNKNOWN);
     }
 
     @Test

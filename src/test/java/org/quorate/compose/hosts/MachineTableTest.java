@@ -12,8 +12,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.MachineRole;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.nodes.MachineRole;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.Links;
 import org.quorate.compose.drop.RoleChange;
 import org.quorate.compose.table.CellRange;
 import org.quorate.compose.table.DesignTable;
@@ -266,7 +267,8 @@ class MachineTableTest {
                 .isEmpty();
         enter(1, "switch-1", "sw2");
 
-        assertThat(List.of(0, 1)).extracting(link -> facts().links().network(link).orElseThrow().value()).containsExactly("ring0", "ring1");
+        assertThat(List.of(0, 1)).extracting(link -> Links.of(facts()).network(link).orElseThrow().value()).containsExactly("ring0",
+                "ring1");
         assertThat(table.design().topology().all(Host.class)).allSatisfy(
                 host -> assertThat(host.ports()).extracting(port -> port.network().value()).containsExactlyInAnyOrder("ring0", "ring1"));
         assertThat(named(Switch.class, "sw2").networks()).containsExactly(ElementId.of("ring1"));

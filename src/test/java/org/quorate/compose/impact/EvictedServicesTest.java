@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.OnlineCib;
 import org.quorate.RealTool;
-import org.quorate.analysis.MachineRole;
+import org.quorate.analysis.nodes.MachineRole;
 import org.quorate.compose.Offer;
 import org.quorate.compose.drop.RoleChange;
 import org.quorate.compose.drop.Room;

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.quorate.FixedDesigns;
-import org.quorate.analysis.MachineRole;
+import org.quorate.analysis.nodes.MachineRole;
 import org.quorate.compose.Offer;
 import org.quorate.compose.consequences.Consequences;
 import org.quorate.compose.drop.PaletteItem;

@@ -3,7 +3,7 @@ package org.quorate.compose.services;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.compose.drop.Room;
 import org.quorate.model.Design;
 import org.quorate.model.Resource;

@@ -11,7 +11,7 @@ import static org.quorate.compose.services.Inspected.typed;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
-import org.quorate.analysis.Actions;
+import org.quorate.analysis.resources.Actions;
 import org.quorate.compose.drop.Room;
 import org.quorate.model.Clone;
 import org.quorate.model.Constraint;

@@ -13,7 +13,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.Designs;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.Links;
 import org.quorate.drawing.shape.Group;
 import org.quorate.drawing.shape.Shape;
 import org.quorate.drawing.state.Shield;
@@ -140,6 +141,6 @@ class ClusterDiagramTest {
 
         assertThat(diagram.at(end.x() - 4, end.y(), 3).orElseThrow().ids()).containsExactly(node(diagram, "guest").node().element());
         assertThat(diagram.at(ClusterLayout.LEFT, diagram.layout().rows().getFirst().firstLink(), 3).orElseThrow().ids())
-                .containsExactly(diagram.facts().links().network(0).orElseThrow());
+                .containsExactly(Links.of(diagram.facts()).network(0).orElseThrow());
     }
 }

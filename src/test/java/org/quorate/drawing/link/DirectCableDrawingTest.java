@@ -6,9 +6,11 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Part;
-import org.quorate.analysis.Route;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.FaultTree;
+import org.quorate.analysis.paths.Flows;
+import org.quorate.analysis.paths.Route;
 import org.quorate.app.TestWindow;
 import org.quorate.drawing.DiffDrawings;
 import org.quorate.drawing.Drawing;
@@ -44,9 +46,9 @@ class DirectCableDrawingTest {
 
     private List<List<Point>> routes(Node from, Node to) {
         Facts facts = scene.facts();
-        Route route = facts.routes().of(facts.flows().membership(from, to).getLast());
+        Route route = org.quorate.analysis.paths.Routes.of(facts).of(Flows.of(facts).membership(from, to).getLast());
         PathCourse course = new PathCourse(scene, FULL, new PathLegs(scene.seen(FULL), FULL));
-        List<PathCourse.Pieces> pieces = PathTrace.of(route, route.state(facts.faultTree().outage(List.<Part>of())), "", facts).stream()
+        List<PathCourse.Pieces> pieces = PathTrace.of(route, route.state(FaultTree.of(facts).outage(List.<Part>of())), "", facts).stream()
                 .map(course::of).toList();
         assertThat(pieces).flatMap(PathCourse.Pieces::unstated).allMatch(List::isEmpty);
         return pieces.stream().flatMap(each -> each.stated().stream()).toList();

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.RealTool;
 import org.quorate.agents.RuntimeValues;
-import org.quorate.analysis.RecordedReplicas;
+import org.quorate.analysis.replicas.RecordedReplicas;
 import org.quorate.designfile.DesignText;
 import org.quorate.designfile.yaml.Comments;
 import org.quorate.export.ExportOptions;

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.RealCorosync;
 import org.quorate.RealTool;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Votes;
+import org.quorate.analysis.votes.Votes;
 import org.quorate.corosync.CorosyncConfReader;
 import org.quorate.corosync.CorosyncImport;
 import org.quorate.corosync.CorosyncParts;

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.RealTool;
 import org.quorate.RealTool.Outcome;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.compose.fencing.Setups;
 import org.quorate.designfile.DesignFile;
 import org.quorate.export.ExportOptions;

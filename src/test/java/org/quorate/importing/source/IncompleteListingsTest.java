@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.Listings;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Gap;
+import org.quorate.analysis.unknown.Gap;
 import org.quorate.cli.Answer;
 import org.quorate.model.ClusterPart;
 import org.quorate.model.Corosync;
@@ -73,7 +73,7 @@ class IncompleteListingsTest {
         String withSbd = PCS_CONFIG.replace("stonith-enabled: false", "have-watchdog: true\n stonith-watchdog-timeout: 10");
         Facts facts = Facts.of(Listings.text(withSbd).topology());
 
-        assertThat(facts.gaps()).extracting(Gap::option).contains("two_node").doesNotContain("auto_tie_breaker");
+        assertThat(Gap.of(facts)).extracting(Gap::option).contains("two_node").doesNotContain("auto_tie_breaker");
         assertThat(Facts.of(Listings.text(withSbd + "    auto_tie_breaker: 1\n").topology()).votes().twoNode()).isFalse();
     }
 

@@ -10,6 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.Designs;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.paths.FaultTree;
 import org.quorate.designfile.DesignText;
 import org.quorate.lab.LabState;
 import org.quorate.lab.Observation;
@@ -158,7 +159,7 @@ class LabComparisonTest {
 
     @Test
     void aStopWithoutQuorumCountsFromTheSplit() {
-        LabState state = new LabState(0, true, Facts.of(Designs.cluster().design().topology()).faultTree().outage(List.of()), List.of(),
+        LabState state = new LabState(0, true, FaultTree.of(Facts.of(Designs.cluster().design().topology())).outage(List.of()), List.of(),
                 List.of(), List.of(), List.of(),
                 List.of(new Observation(9_000, Observation.Kind.QUORUM_LOST, "a", ""),
                         new Observation(15_000, Observation.Kind.STOPPING, "a", "db"),
@@ -167,7 +168,7 @@ class LabComparisonTest {
     }
 
     private static LabState state(Facts facts, List<String> members, boolean quorate, int level, String first, String second) {
-        return new LabState(0, true, facts.faultTree().outage(List.of()),
+        return new LabState(0, true, FaultTree.of(facts).outage(List.of()),
                 List.of(new LabState.Partition(members, members.size(), 3, quorate)),
                 List.of(), Stream.concat(Stream.ofNullable(first).map(node -> new LabState.Instance("first", node, false)),
                         Stream.ofNullable(second).map(node -> new LabState.Instance("second", node, false))).toList(),

@@ -5,7 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.paths.FaultTree;
 import org.quorate.lab.LabState;
 import org.quorate.lab.LabState.NodeStatus;
 import org.quorate.lab.Observation;
@@ -34,7 +35,7 @@ public record RecordedStates(Facts facts) {
 
     /// @param node runs the services
     public LabState started(String node) {
-        return new LabState(0, true, facts.faultTree().outage(List.of()),
+        return new LabState(0, true, FaultTree.of(facts).outage(List.of()),
                 List.of(new LabState.Partition(List.of("node1", "node2"), 3, 2, true)),
                 nodes(true, NodeStatus.ONLINE),
                 Stream.of("fs-db1", "ip-db1", "db1").map(name -> new LabState.Instance(name, node, false)).toList(),
@@ -45,7 +46,7 @@ public record RecordedStates(Facts facts) {
         List<LabState.Fenced> fenced = seconds < 102 ? List.of()
                 : List.of(seconds < 121 ? new LabState.Fenced("node2", false, Optional.empty(), List.of(), 102_000)
                         : new LabState.Fenced("node2", true, Optional.of(3), List.of("watchdog"), 121_000));
-        return new LabState(seconds * 1000, seconds >= 225, facts.faultTree().outage(List.of(rack())),
+        return new LabState(seconds * 1000, seconds >= 225, FaultTree.of(facts).outage(List.of(rack())),
                 seconds < 8 ? started("node2").partitions() : List.of(new LabState.Partition(List.of("node1"), 2, 2, true)),
                 nodes(false, seconds < 8 ? NodeStatus.ONLINE : NodeStatus.UNCLEAN), List.of(), fenced,
                 JOURNAL.stream().filter(each -> each.millis() <= seconds * 1000).toList(), List.of(), 0);

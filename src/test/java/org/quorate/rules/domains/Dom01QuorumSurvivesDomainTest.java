@@ -6,7 +6,7 @@ import static org.quorate.rules.ExpectedProblem.on;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.advice.Advise;
-import org.quorate.analysis.CabledDesigns;
+import org.quorate.analysis.paths.CabledDesigns;
 import org.quorate.finding.Severity;
 import org.quorate.model.Design;
 import org.quorate.model.Network;

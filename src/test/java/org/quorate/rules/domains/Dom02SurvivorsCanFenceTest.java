@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.advice.Advise;
-import org.quorate.analysis.CabledDesigns;
+import org.quorate.analysis.paths.CabledDesigns;
 import org.quorate.model.Design;
 import org.quorate.model.Network;
 import org.quorate.model.QuorumDevice;

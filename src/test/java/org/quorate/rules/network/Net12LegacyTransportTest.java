@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.Designs;
 import org.quorate.Stated;
-import org.quorate.analysis.Gap;
+import org.quorate.analysis.unknown.Gap;
 import org.quorate.finding.Severity;
 import org.quorate.rules.RuleVerdict;
 
@@ -40,7 +40,7 @@ class Net12LegacyTransportTest {
 
         RuleVerdict.of(rule, old).finds(on().at("transport").as(Severity.INFO).stating("3"))
                 .as(Severity.INFO);
-        assertThat(old.facts().gaps()).extracting(Gap::taken).anyMatch(taken -> !Stated.in(taken, List.of("2")).isEmpty());
+        assertThat(Gap.of(old.facts())).extracting(Gap::taken).anyMatch(taken -> !Stated.in(taken, List.of("2")).isEmpty());
         RuleVerdict.of(rule, old.property("dc-version", "1.1.23")).findsNothing();
     }
 }

@@ -1,12 +1,12 @@
 package org.quorate.rules.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.quorate.analysis.CabledDesigns.design;
+import static org.quorate.analysis.paths.CabledDesigns.design;
 import static org.quorate.rules.ExpectedProblem.on;
 
 import org.junit.jupiter.api.Test;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FencingMatrix;
+import org.quorate.analysis.fencing.availability.FencingMatrix;
 import org.quorate.finding.Severity;
 import org.quorate.model.Design;
 import org.quorate.rules.RuleVerdict;
@@ -36,7 +36,7 @@ class Net22NetworksAreCarriedTest {
     void aSiteLinkLacksTheNetworkOfTheBmcs() {
         Design design = design("three-rooms", "to: c, networks: [mgmt]", "to: c, networks: [ring0]");
         assertThat(rule.check(Facts.of(design.topology()))).isNotEmpty();
-        assertThat(Facts.of(design.topology()).fencingMatrix().byDevice().filter(FencingMatrix.ByDevice::isDegraded)
+        assertThat(FencingMatrix.of(Facts.of(design.topology())).byDevice().filter(FencingMatrix.ByDevice::isDegraded)
                 .map(row -> row.node().name())).containsExactly("n3");
     }
 

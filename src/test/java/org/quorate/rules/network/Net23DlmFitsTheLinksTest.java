@@ -8,7 +8,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.ListeningPorts;
+import org.quorate.analysis.firewall.ListeningPorts;
 import org.quorate.finding.Severity;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Components;

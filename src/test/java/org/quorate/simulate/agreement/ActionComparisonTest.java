@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.Designs;
 import org.quorate.RealTool;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.unknown.Gap;
 import org.quorate.designfile.DesignFile;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.importing.Importer;
@@ -59,7 +60,7 @@ class ActionComparisonTest {
         Design design = Importer.read(List.of(new NamedText(file.toString(), Files.readString(file))), false).design();
 
         assertThat(Play.on(design).condition().placement()).containsEntry("vip", "n1");
-        assertThat(Facts.of(design.topology()).gaps()).noneMatch(gap -> gap.toString().contains("master-db"));
+        assertThat(Gap.of(Facts.of(design.topology()))).noneMatch(gap -> gap.toString().contains("master-db"));
         assertThat(confirmed(design, "node:n1").after().placement()).containsEntry("vip", "n2");
     }
 

@@ -15,6 +15,7 @@ import org.quorate.Designs;
 import org.quorate.ProofSize;
 import org.quorate.RealTool;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.capacity.Capacity;
 import org.quorate.model.Design;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.goal.Requirements;
@@ -110,6 +111,6 @@ class HeadroomAgainstSchedulerTest {
         Facts facts = Facts.of(search.extra().with(count));
         Outcome outcome =
                 WhatIf.of(facts, Engine.crmSimulate(CrmSimulate.find(600).orElseThrow())).play(failure.steps()).getLast();
-        return facts.capacity().vms().map(Primitive::name).filter(vm -> !outcome.after().placement().containsKey(vm)).toList();
+        return Capacity.of(facts).vms().map(Primitive::name).filter(vm -> !outcome.after().placement().containsKey(vm)).toList();
     }
 }

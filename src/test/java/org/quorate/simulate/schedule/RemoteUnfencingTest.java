@@ -8,7 +8,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.Designs;
 import org.quorate.Versioned;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Gap;
+import org.quorate.analysis.unknown.Gap;
 import org.quorate.model.Design;
 import org.quorate.simulate.Placement;
 import org.quorate.simulate.whatif.WhatIf;

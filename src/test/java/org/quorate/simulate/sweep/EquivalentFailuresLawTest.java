@@ -12,9 +12,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Outage;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.fencing.availability.FenceAvailability;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.Outage;
 import org.quorate.designfile.DesignText;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.FailureKind;
@@ -167,7 +168,7 @@ class EquivalentFailuresLawTest {
         List<Node> executors = whatIf.fencingStage().nodes(plan.membership().partitions().get(plan.winner().orElseThrow()));
         Outage outage = plan.failures().outage();
         List<Node> expected = whatIf.facts().nodes().of(Node.Kind.REMOTE)
-                .filter(node -> !whatIf.facts().fenceAvailability().outlook(node, executors, outage).possible()).toList();
+                .filter(node -> !FenceAvailability.of(whatIf.facts()).outlook(node, executors, outage).possible()).toList();
 
         assertThat(endangered.stream().filter(node -> !node.isClusterNode()).toList())
                 .as("%s", outage.failed()).isEqualTo(expected);

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
-import org.quorate.analysis.Gap;
+import org.quorate.analysis.unknown.Gap;
 import org.quorate.designfile.DesignText;
 import org.quorate.importing.Importer;
 import org.quorate.importing.NamedText;

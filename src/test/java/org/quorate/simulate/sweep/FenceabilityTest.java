@@ -9,7 +9,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.Designs;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Verdict;
+import org.quorate.analysis.fencing.availability.FencingMatrix;
+import org.quorate.analysis.fencing.availability.Verdict;
 import org.quorate.compose.fencing.Coverage;
 import org.quorate.compose.fencing.FencingSetup;
 import org.quorate.compose.fencing.Setups;
@@ -65,7 +66,7 @@ class FenceabilityTest {
 
         assertThat(guest.verdict().has(Verdict.Cause.OTHER_MACHINE)).isTrue();
         assertThat(guest.row().verdict()).isEqualTo(guest.verdict());
-        assertThat(facts.fencingMatrix().row("guest1").orElseThrow().verdict()).isEqualTo(guest.verdict());
+        assertThat(FencingMatrix.of(facts).row("guest1").orElseThrow().verdict()).isEqualTo(guest.verdict());
     }
 
     @Test

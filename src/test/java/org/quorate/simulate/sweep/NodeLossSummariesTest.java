@@ -9,8 +9,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.RandomShop;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Verdict;
+import org.quorate.analysis.fencing.availability.FencingMatrix;
+import org.quorate.analysis.fencing.availability.Verdict;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.cli.GoalCases;
 import org.quorate.rules.RandomMachineRoom;
 import org.quorate.simulate.quorum.Margin;
@@ -65,7 +66,7 @@ class NodeLossSummariesTest {
                     - {primitive: kdump, agent: 'stonith:fence_kdump', parameters: {pcmk_host_list: n1 n2 n3}}
                 """);
 
-        assertThat(facts.fencingMatrix().rows()).allMatch(row -> row.verdict().isPossible());
+        assertThat(FencingMatrix.of(facts).rows()).allMatch(row -> row.verdict().isPossible());
         assertThat(NodeFenceability.matrix(facts).rows()).hasSize(3).allMatch(row -> row.verdict().has(Verdict.Cause.FAILS_WITH_NODE));
     }
 

@@ -8,7 +8,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Gap;
+import org.quorate.analysis.fencing.availability.FencingMatrix;
+import org.quorate.analysis.unknown.Gap;
 import org.quorate.model.SharedStorage;
 import org.quorate.simulate.schedule.FreshStart;
 import org.quorate.simulate.whatif.WhatIf;
@@ -33,12 +34,12 @@ class UnknownFactsTest {
     @Test
     void aDeviceWithUnknownTargetsCoversNoNodeForCertain() throws UnclearEventException {
         Designs open = Designs.cluster().nodes(3).fence("power", "external/unknown");
-        assertThat(open.facts().fencingMatrix().byDevice()).allSatisfy(row -> assertThat(row.unconfirmed()).containsExactly("power"));
+        assertThat(FencingMatrix.of(open.facts()).byDevice()).allSatisfy(row -> assertThat(row.unconfirmed()).containsExactly("power"));
         assertThat(gaps(open, "node2")).singleElement().satisfies(gap -> assertThat(gap.option()).contains("power", "node2"));
         assertThat(SweepAssumptions.of(open.facts()).fencing()).hasSize(1);
 
         Designs listed = Designs.cluster().nodes(3).fence("power", "external/unknown", "node1", "node2", "node3");
-        assertThat(listed.facts().fencingMatrix().unconfirmed(_ -> true)).isEmpty();
+        assertThat(FencingMatrix.of(listed.facts()).unconfirmed(_ -> true)).isEmpty();
         assertThat(gaps(listed, "node2")).isEmpty();
         assertThat(SweepAssumptions.of(listed.facts()).fencing()).isEmpty();
     }

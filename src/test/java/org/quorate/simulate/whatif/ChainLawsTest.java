@@ -13,8 +13,8 @@ import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FaultTree;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.paths.FaultTree;
 import org.quorate.designfile.DesignText;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
@@ -47,7 +47,7 @@ class ChainLawsTest {
     @ParameterizedTest
     @ValueSource(strings = {"three-node-remotes-guests", "stretched-two-site", "two-node-qdevice", "scale-out-16-64-64"})
     void failingMoreNeverRevivesAnything(String name) {
-        FaultTree tree = Facts.of(sample(name).topology()).faultTree();
+        FaultTree tree = FaultTree.of(Facts.of(sample(name).topology()));
         Random random = new Random(1);
         for (int i = 0; i < TRIES; i++) {
             List<Part> failed = some(tree, random);
@@ -65,7 +65,7 @@ class ChainLawsTest {
     void theOrderOfFailuresDoesNotMatterForWhatIsDead(String name) {
         Design design = sample(name);
         WhatIf whatIf = Play.engine(design);
-        FaultTree tree = Facts.of(design.topology()).faultTree();
+        FaultTree tree = FaultTree.of(Facts.of(design.topology()));
         Random random = new Random(2);
         for (int i = 0; i < TRIES / 4; i++) {
             List<Part> failed = some(tree, random);
@@ -91,7 +91,7 @@ class ChainLawsTest {
     void whatReturnsIsWholeAgain(String name) {
         Design design = sample(name);
         WhatIf whatIf = Play.engine(design);
-        FaultTree tree = Facts.of(design.topology()).faultTree();
+        FaultTree tree = FaultTree.of(Facts.of(design.topology()));
         for (int i = 0; i < tree.parts().size(); i += 3) {
             Part part = tree.parts().get(i);
             if (part.canFail()) {

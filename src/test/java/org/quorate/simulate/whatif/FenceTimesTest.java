@@ -9,8 +9,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.Designs;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceDevice;
-import org.quorate.analysis.WatchdogWait;
+import org.quorate.analysis.fencing.FenceDevice;
+import org.quorate.analysis.fencing.availability.FenceDelays;
+import org.quorate.analysis.fencing.availability.WatchdogWait;
 import org.quorate.fencing.SbdDefaults;
 import org.quorate.model.Design;
 import org.quorate.simulate.whatif.timeline.TimelineStep;
@@ -89,7 +90,7 @@ class FenceTimesTest {
     void theMaximumDelayLimitsTheBase() {
         Facts facts = withDevice("fence_ipmilan", "pcmk_delay_base=30 pcmk_delay_max=10").facts();
 
-        assertThat(facts.fenceDelays().base(facts.fencing().device("first").orElseThrow(), "node1")).isEqualTo(10_000);
+        assertThat(FenceDelays.of(facts).base(facts.fencing().device("first").orElseThrow(), "node1")).isEqualTo(10_000);
     }
 
     @Test

@@ -1,7 +1,7 @@
 package org.quorate.simulate.whatif;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.quorate.analysis.CabledDesigns.design;
+import static org.quorate.analysis.paths.CabledDesigns.design;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -9,9 +9,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceFailure;
-import org.quorate.analysis.FenceFailure.Kind;
-import org.quorate.analysis.Verdict;
+import org.quorate.analysis.fencing.availability.FenceFailure;
+import org.quorate.analysis.fencing.availability.FenceFailure.Kind;
+import org.quorate.analysis.fencing.availability.FencingMatrix;
+import org.quorate.analysis.fencing.availability.Verdict;
 import org.quorate.designfile.DesignFile;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
@@ -91,7 +92,7 @@ class FencingPathsTest {
     @CsvSource({"vcenter-by-address, NEEDS_TARGET_HOST, v1 v2 v3", "sbd-target-on-node, NEEDS_TARGET_HOST, n1",
             "managed-server, NEEDS_RESOURCE, n1 n2 n3", "fence-over-cut-link, CLUSTER_NETWORK, n3"})
     void theMatrixStatesTheCondition(String name, Verdict.Cause cause, String nodes) {
-        assertThat(Facts.of(design(name).topology()).fencingMatrix().byDevice().filter(row -> row.verdict().has(cause))
+        assertThat(FencingMatrix.of(Facts.of(design(name).topology())).byDevice().filter(row -> row.verdict().has(cause))
                 .map(row -> row.node().name())).containsExactly(nodes.split(" ", -1));
     }
 }

@@ -1,16 +1,18 @@
 package org.quorate.simulate.whatif;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.quorate.analysis.CabledDesigns.design;
+import static org.quorate.analysis.paths.CabledDesigns.design;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Outage;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.fencing.availability.FenceAvailability;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.FaultTree;
+import org.quorate.analysis.paths.Outage;
 import org.quorate.model.Design;
 import org.quorate.simulate.whatif.fencing.FencingOutcome;
 import org.quorate.simulate.whatif.reach.RemotesAtRisk;
@@ -71,7 +73,7 @@ class RemoteSbdTest {
     void rulesSeeThatAnArrayPutsTheNodeAtRisk() {
         Design design = withDisks("/dev/a", "n1 n2 n3 r1");
         Facts facts = Facts.of(design.topology());
-        Outage outage = facts.faultTree().outage(List.of(Part.of(facts.fenceAvailability().storage("/dev/a").orElseThrow())));
+        Outage outage = FaultTree.of(facts).outage(List.of(Part.of(FenceAvailability.of(facts).storage("/dev/a").orElseThrow())));
         assertThat(RemotesAtRisk.after(facts, outage)).extracting(Node::name).containsExactly("r1");
     }
 

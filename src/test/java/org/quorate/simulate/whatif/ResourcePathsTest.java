@@ -1,7 +1,7 @@
 package org.quorate.simulate.whatif;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.quorate.analysis.CabledDesigns.design;
+import static org.quorate.analysis.paths.CabledDesigns.design;
 
 import java.util.List;
 import java.util.stream.Stream;
@@ -13,8 +13,8 @@ import org.quorate.RealTool;
 import org.quorate.advice.Advice;
 import org.quorate.advice.Advise;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Flow.Purpose;
-import org.quorate.analysis.Gap;
+import org.quorate.analysis.paths.Flow.Purpose;
+import org.quorate.analysis.unknown.Gap;
 import org.quorate.model.Clone;
 import org.quorate.model.Design;
 import org.quorate.simulate.schedule.CrmSimulate;

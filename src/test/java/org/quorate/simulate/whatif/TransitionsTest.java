@@ -8,7 +8,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.FixedDesigns;
-import org.quorate.analysis.Gap;
+import org.quorate.analysis.unknown.Gap;
 import org.quorate.designfile.DesignFile;
 import org.quorate.designfile.DesignText;
 import org.quorate.designfile.yaml.Comments;

@@ -6,7 +6,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javafx.scene.layout.GridPane;
 import javafx.scene.layout.VBox;
-import org.quorate.analysis.Lazy;
+import org.quorate.analysis.work.Lazy;
 import org.quorate.app.dialog.Dialogs;
 import org.quorate.app.task.Newest;
 import org.quorate.app.task.Tasks;

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.mode.whatif.play.Playthrough;
 import org.quorate.app.mode.whatif.timeline.TimelineBar;

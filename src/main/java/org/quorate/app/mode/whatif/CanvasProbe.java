@@ -2,7 +2,7 @@ package org.quorate.app.mode.whatif;
 
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.hardware.Part;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.mode.whatif.events.EventMenu;
 import org.quorate.app.mode.whatif.play.Playthrough;

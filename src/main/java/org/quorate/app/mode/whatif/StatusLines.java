@@ -3,7 +3,7 @@ package org.quorate.app.mode.whatif;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Votes;
+import org.quorate.analysis.votes.Votes;
 import org.quorate.app.panel.status.StatusItems.Line;
 import org.quorate.app.widget.finding.Mark;
 import org.quorate.simulate.found.FoundState;

@@ -5,7 +5,7 @@ import java.util.function.Function;
 import javafx.scene.layout.StackPane;
 import javafx.util.Subscription;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
 import org.quorate.app.action.Handler;

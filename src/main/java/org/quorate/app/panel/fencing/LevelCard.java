@@ -21,7 +21,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
-import org.quorate.analysis.Durations;
+import org.quorate.analysis.values.Durations;
 import org.quorate.app.widget.control.Buttons;
 import org.quorate.app.widget.control.Hints;
 import org.quorate.app.widget.control.Icons;

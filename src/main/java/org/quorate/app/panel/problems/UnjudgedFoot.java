@@ -10,7 +10,7 @@ import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
-import org.quorate.analysis.Gap;
+import org.quorate.analysis.unknown.Gap;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.widget.assumption.AssumptionFields;
 import org.quorate.app.widget.control.Cards;
@@ -79,7 +79,7 @@ final class UnjudgedFoot extends HBox {
     }
 
     private List<Gap> gaps() {
-        return session.facts().gaps();
+        return Gap.of(session.facts());
     }
 
     private VBox card() {

@@ -3,7 +3,7 @@ package org.quorate.app.panel.quorum;
 import java.util.ArrayList;
 import java.util.List;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Votes;
+import org.quorate.analysis.votes.Votes;
 import org.quorate.simulate.StartState;
 import org.quorate.simulate.quorum.QuorumTable;
 import org.quorate.simulate.quorum.state.QuorumState;

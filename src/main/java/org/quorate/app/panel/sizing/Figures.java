@@ -3,7 +3,7 @@ package org.quorate.app.panel.sizing;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.app.document.Meaning;
 import org.quorate.simulate.quorum.Tally;
 import org.quorate.simulate.quorum.state.QuorumState;

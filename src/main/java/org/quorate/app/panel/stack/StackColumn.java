@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.app.widget.kind.Kind;
 import org.quorate.app.widget.kind.Kinds;
 import org.quorate.app.widget.words.RoleWords;

@@ -127,7 +127,7 @@ final class StackDiagram extends Pane {
             }
             badge("1", x + width / 2, COROSYNC + 20);
         } else if (isHeld(left, right) || isHeld(right, left)) {
-            boolean guest = (left.node().isClusterNode() ? right : left).node().kind() == org.quorate.analysis.Node.Kind.GUEST;
+            boolean guest = (left.node().isClusterNode() ? right : left).node().kind() == org.quorate.analysis.nodes.Node.Kind.GUEST;
             place(new Region(), x, DAEMONS + SMALL / 2 - 1, width, 2, "stack-link", guest ? "guest" : "remote");
             badge(note, x + width / 2, DAEMONS + SMALL / 2);
         }

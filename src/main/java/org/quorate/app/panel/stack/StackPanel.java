@@ -17,8 +17,9 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Remote;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.nodes.Remote;
+import org.quorate.analysis.paths.Links;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.document.Meaning;
 import org.quorate.app.document.Selection;
@@ -146,7 +147,7 @@ public final class StackPanel implements Panel {
         role.setText(view.map(each -> RoleWords.of(each.selected(), facts, placement)).orElse("Drag a cluster node onto the canvas."));
         told.getChildren().clear();
         view.ifPresent(each -> {
-            diagram.show(each, facts.links().count(), room);
+            diagram.show(each, Links.of(facts).count(), room);
             tell(each, facts);
         });
         daemons.getChildren().forEach(row -> ((Region) row).setPrefWidth(room >= 2 * TASK + 20 ? TASK : room));
@@ -164,11 +165,12 @@ public final class StackPanel implements Panel {
     private void tell(StackView view, Facts facts) {
         if (view.hasRing()) {
             List<String> links = new ArrayList<>();
-            int count = Math.max(1, facts.links().count());
+            int count = Math.max(1, Links.of(facts).count());
             IntStream.range(0, count).forEach(link -> links
-                    .add(facts.links().network(link).flatMap(facts.topology()::find).map(Element::name).orElse("Corosync link " + link)));
+                    .add(Links.of(facts).network(link).flatMap(facts.topology()::find).map(Element::name).orElse("Corosync link " + link)));
             String udp =
-                    IntStream.range(0, count).mapToObj(link -> String.valueOf(facts.links().port(link))).collect(Collectors.joining(", "));
+                    IntStream.range(0, count).mapToObj(link -> String.valueOf(Links.of(facts).port(link))).collect(Collectors.joining(
+                            ", "));
             tell("1", "%s, UDP %s".formatted(Names.listed(links), udp),
                     "Corosync tracks membership. Only cluster nodes vote: %s. Corosync supports about 32 nodes."
                             .formatted(Names.first(facts.nodes().clusterNodes().stream().map(Node::name).toList(), 4)));

@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Node.Kind;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.nodes.Node.Kind;
 import org.quorate.app.widget.words.RoleWords;
 import org.quorate.simulate.Placement;
 

@@ -2,7 +2,7 @@ package org.quorate.app.panel.status;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.quorate.analysis.ClusterSoftware;
+import org.quorate.analysis.software.ClusterSoftware;
 import org.quorate.app.action.Command;
 import org.quorate.app.widget.finding.Mark;
 import org.quorate.finding.Severity;

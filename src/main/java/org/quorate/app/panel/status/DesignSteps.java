@@ -7,9 +7,11 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.agents.Asset;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Part;
-import org.quorate.analysis.UncabledQnetd;
-import org.quorate.analysis.paths.MissingSiteLinks;
+import org.quorate.analysis.cabling.MissingSiteLinks;
+import org.quorate.analysis.cabling.UncabledQnetd;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.paths.FaultTree;
+import org.quorate.analysis.paths.Links;
 import org.quorate.app.action.Command;
 import org.quorate.app.widget.finding.Mark;
 import org.quorate.compose.addresses.Numbering;
@@ -77,7 +79,7 @@ public record DesignSteps(StepState quorum, StepState cables, StepState addresse
         List<String> bare = Stream.concat(topology.all(Host.class).filter(host -> host.ports().isEmpty()).map(Host::name),
                 topology.all(SharedStorage.class).filter(storage -> storage.ports().isEmpty())
                         .filter(storage -> !PlaceTree.of(topology).isInMachine(storage)).map(SharedStorage::name)).toList();
-        if (facts.links().partitions(facts.faultTree().outage(List.<Part>of()), facts.votes()).size() > 1) {
+        if (Links.of(facts).partitions(FaultTree.of(facts).outage(List.<Part>of()), facts.votes()).size() > 1) {
             return StepState.of(Mark.FAILED, "cluster nodes are not connected", dialog,
                     "Some cluster nodes have no path to each other on any Corosync link.").withBrief("not connected");
         }

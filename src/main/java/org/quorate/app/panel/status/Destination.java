@@ -1,6 +1,6 @@
 package org.quorate.app.panel.status;
 
-import org.quorate.analysis.Part;
+import org.quorate.analysis.hardware.Part;
 import org.quorate.app.action.Command;
 
 /// The place that completes or explains a step.

@@ -2,7 +2,7 @@ package org.quorate.app.view.canvas;
 
 import java.util.Optional;
 import javafx.geometry.Point2D;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.hardware.Part;
 import org.quorate.app.view.canvas.state.CanvasModel;
 import org.quorate.app.view.canvas.state.Feedback;
 import org.quorate.app.view.canvas.state.ProbeTarget;

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import javafx.geometry.Bounds;
 import javafx.geometry.Point2D;
 import org.kordamp.ikonli.javafx.FontIcon;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.hardware.Part;
 import org.quorate.app.view.canvas.gesture.Chooser;
 import org.quorate.app.view.canvas.gesture.ConnectGesture;
 import org.quorate.app.view.canvas.gesture.LinkGesture;

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import javafx.geometry.Point2D;
 import org.kordamp.ikonli.javafx.FontIcon;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.view.canvas.Choices;
 import org.quorate.app.widget.control.SearchList;

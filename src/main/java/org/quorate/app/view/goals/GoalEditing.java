@@ -13,7 +13,8 @@ import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
 import javafx.scene.layout.VBox;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.Flows;
 import org.quorate.app.dialog.Dialogs;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.panel.inspector.editor.Codec;
@@ -60,7 +61,7 @@ record GoalEditing(DesignSession session, Dialogs dialogs) {
                 .filter(node -> selected.contains(node.element()) || node.machine().filter(selected::contains).isPresent()).toList();
         List<String> names = new ArrayList<>();
         for (Services.Unit unit : Services.of(facts).units()) {
-            List<Node> places = facts.resources().primitives(unit.resource()).findFirst().map(facts.flows()::places).orElse(List.of());
+            List<Node> places = facts.resources().primitives(unit.resource()).findFirst().map(Flows.of(facts)::places).orElse(List.of());
             if (unit.isService() && !Collections.disjoint(places, guests)) {
                 names.add(unit.name());
             }

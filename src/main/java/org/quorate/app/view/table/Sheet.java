@@ -9,7 +9,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Nodes;
+import org.quorate.analysis.nodes.Nodes;
 import org.quorate.app.dialog.impact.ImpactDialog;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.widget.control.Cards;

@@ -1,7 +1,7 @@
 package org.quorate.app.widget.finding;
 
 import org.kordamp.ikonli.javafx.FontIcon;
-import org.quorate.analysis.Verdict;
+import org.quorate.analysis.fencing.availability.Verdict;
 import org.quorate.app.widget.control.Icons;
 import org.quorate.drawing.state.LevelMark;
 import org.quorate.simulate.goal.GoalVerdict;

@@ -2,7 +2,7 @@ package org.quorate.app.widget.words;
 
 import java.util.Optional;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.model.Element;
 import org.quorate.model.VirtualMachine;
 import org.quorate.simulate.Placement;

@@ -2,8 +2,8 @@ package org.quorate.export.pcs.command;
 
 import java.util.List;
 import java.util.Optional;
-import org.quorate.analysis.ClusterSoftware;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.software.ClusterSoftware;
 import org.quorate.cib.XmlText;
 import org.quorate.export.cib.CibElements;
 import org.quorate.export.cib.PacemakerTarget;

@@ -10,9 +10,9 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceDelays;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.NodeIds;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.nodes.NodeIds;
+import org.quorate.analysis.values.PacemakerValues;
 import org.quorate.export.cib.CibElements;
 import org.quorate.export.pcs.command.PcsPlan.Member;
 import org.quorate.export.pcs.command.PcsPlan.Part;
@@ -213,7 +213,7 @@ public final class PcsPlanner {
         Stream<LeftOut> devices = topology.all(QuorumDevice.class).skip(1)
                 .map(device -> LeftOut.of(device.id(), "Quorum device " + device.name() + ": a cluster can have only one."));
         boolean mayMissDelays = version.isSeries010() && !facts.version().isAtLeast("2.1.2");
-        Stream<LeftOut> delays = topology.fenceDevices().filter(device -> mayMissDelays && FenceDelays.isPerNode(device))
+        Stream<LeftOut> delays = topology.fenceDevices().filter(device -> mayMissDelays && PacemakerValues.hasDelayPerNode(device))
                 .map(device -> LeftOut.of(device.id(), "The delays of %s: Pacemaker before 2.1.2 reads pcmk_delay_base=%s as no delay."
                         .formatted(device.name(), device.parameter("pcmk_delay_base").orElseThrow())));
         return Stream.concat(devices, delays);

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.quorate.analysis.ClusterSoftware;
+import org.quorate.analysis.software.ClusterSoftware;
 
 /// The pcs that a script is for, with all in which its words for a configuration differ from those of the others.
 ///

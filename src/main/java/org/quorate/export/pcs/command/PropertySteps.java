@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.quorate.agents.OptionCatalogue;
-import org.quorate.analysis.PacemakerVersion;
+import org.quorate.analysis.software.PacemakerVersion;
 import org.quorate.export.change.ConfigurationValues;
 import org.quorate.model.Cluster;
 import org.quorate.model.Nv;

@@ -5,7 +5,7 @@ import static org.quorate.export.pcs.command.PcsLimits.when;
 
 import java.util.List;
 import java.util.Optional;
-import org.quorate.analysis.Resources;
+import org.quorate.analysis.resources.Resources;
 import org.quorate.model.Bundle;
 
 /// Which resources pcs lets a constraint or a tag name.

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.quorate.analysis.Resources;
+import org.quorate.analysis.resources.Resources;
 import org.quorate.model.Bundle;
 import org.quorate.model.Clone;
 import org.quorate.model.ElementId;

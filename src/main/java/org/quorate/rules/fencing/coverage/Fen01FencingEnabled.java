@@ -3,7 +3,7 @@ package org.quorate.rules.fencing.coverage;
 import java.util.List;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.finding.Trait;
 import org.quorate.model.ClusterPart;
 import org.quorate.rules.BuiltInRule;

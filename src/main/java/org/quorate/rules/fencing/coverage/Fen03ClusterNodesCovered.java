@@ -4,9 +4,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceDevice;
-import org.quorate.analysis.ManagementNode;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.failover.ManagementNode;
+import org.quorate.analysis.fencing.FenceDevice;
+import org.quorate.analysis.fencing.availability.FencingMatrix;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.finding.Trait;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.BuiltInRule;
@@ -29,7 +30,7 @@ final class Fen03ClusterNodesCovered extends BuiltInRule {
 
     @Override
     public Optional<String> missing(Facts facts) {
-        return facts.fencingMatrix().unconfirmed(node -> node.kind() == Node.Kind.CLUSTER).filter(_ -> check(facts).findAny().isEmpty());
+        return FencingMatrix.of(facts).unconfirmed(node -> node.kind() == Node.Kind.CLUSTER).filter(_ -> check(facts).findAny().isEmpty());
     }
 
     private static Problem problem(Facts facts, Node node) {

@@ -2,8 +2,8 @@ package org.quorate.rules.fencing.coverage;
 
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceDevice;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.fencing.FenceDevice;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.model.FencingLevel;
 import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.GoalImpact;

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FencingMatrix;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.fencing.availability.FencingMatrix;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.finding.Trait;
 import org.quorate.model.ElementId;
 import org.quorate.rules.BuiltInRule;
@@ -27,7 +27,7 @@ final class Fen06HostsOfGuestsCovered extends BuiltInRule {
     }
 
     private static Optional<Problem> problem(Facts facts, Node host) {
-        List<FencingMatrix.WithHost> guests = facts.fencingMatrix().withHost()
+        List<FencingMatrix.WithHost> guests = FencingMatrix.of(facts).withHost()
                 .filter(guest -> guest.hosts().stream().anyMatch(row -> row.node().equals(host))).toList();
         if (guests.isEmpty()) {
             return Optional.empty();

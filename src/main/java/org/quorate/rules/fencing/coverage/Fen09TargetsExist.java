@@ -5,10 +5,10 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceAgent;
-import org.quorate.analysis.FenceDevice;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.NodeAliases;
+import org.quorate.analysis.addresses.NodeAliases;
+import org.quorate.analysis.fencing.FenceAgent;
+import org.quorate.analysis.fencing.FenceDevice;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.finding.Trait;
 import org.quorate.model.Host;
 import org.quorate.rules.BuiltInRule;
@@ -37,7 +37,7 @@ final class Fen09TargetsExist extends BuiltInRule {
     }
 
     private static Problem problem(Facts facts, FenceDevice device, String name) {
-        Optional<Host> behind = facts.fencePaths().wiring().behind(device, name);
+        Optional<Host> behind = facts.fenceWiring().behind(device, name);
         List<String> meant = behind.isPresent() ? onHost(facts, device, behind.get()) : withoutDevice(facts, device, name);
         List<String> possible = possible(facts, device, name).toList();
         Optional<String> sure = behind.isPresent() ? meant.stream().findFirst().filter(_ -> meant.size() == 1)
@@ -81,7 +81,7 @@ final class Fen09TargetsExist extends BuiltInRule {
     private static Stream<String> possible(Facts facts, FenceDevice device, String name) {
         return facts.nodes().all().stream().filter(node -> node.kind() != Node.Kind.GUEST)
                 .filter(node -> facts.topology().find(node.machine(), Host.class)
-                        .filter(host -> facts.fencePaths().wiring().misses(device, name, host)).isEmpty())
+                        .filter(host -> facts.fenceWiring().misses(device, name, host)).isEmpty())
                 .map(Node::name);
     }
 }

@@ -5,8 +5,9 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceDevice;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.fencing.FenceDevice;
+import org.quorate.analysis.fencing.availability.FencePaths;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.finding.Trait;
 import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.FixExemption;
@@ -47,7 +48,7 @@ final class Fen13SingleTargetNamed extends BuiltInRule {
 
     /// The only node whose BMC has the device's address, or else the only one that the device is named after.
     static Optional<Node> nodeBehind(Facts facts, FenceDevice device) {
-        List<Node> nodes = facts.nodes().all().stream().filter(node -> facts.fencePaths().isBehind(device, node)).toList();
+        List<Node> nodes = facts.nodes().all().stream().filter(node -> FencePaths.of(facts).isBehind(device, node)).toList();
         if (nodes.size() != 1) {
             nodes = facts.nodes().all().stream().filter(node -> isNamedAfter(facts, device, node)).toList();
         }
@@ -55,7 +56,7 @@ final class Fen13SingleTargetNamed extends BuiltInRule {
     }
 
     private static boolean isNamedAfter(Facts facts, FenceDevice device, Node node) {
-        Optional<String> address = facts.fencePaths().wiring().controllerAddress(node);
+        Optional<String> address = facts.fenceWiring().controllerAddress(node);
         return (address.isEmpty() || device.address().equals(address))
                 && device.name().matches("(?i)(.*[-_.])?" + Pattern.quote(node.name()) + "([-_.].*)?");
     }

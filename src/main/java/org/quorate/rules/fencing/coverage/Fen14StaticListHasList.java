@@ -2,8 +2,8 @@ package org.quorate.rules.fencing.coverage;
 
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceAgent;
-import org.quorate.analysis.FenceDevice;
+import org.quorate.analysis.fencing.FenceAgent;
+import org.quorate.analysis.fencing.FenceDevice;
 import org.quorate.fencing.FenceTargets;
 import org.quorate.model.ClusterPart;
 import org.quorate.rules.BuiltInRule;

@@ -3,9 +3,10 @@ package org.quorate.rules.fencing.coverage;
 import java.util.List;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceAgent;
-import org.quorate.analysis.FenceDevice;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.fencing.FenceAgent;
+import org.quorate.analysis.fencing.FenceDevice;
+import org.quorate.analysis.fencing.availability.FencePaths;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.model.FencingLevel;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.Primitive;
@@ -52,7 +53,7 @@ final class Fen17DeviceUsable extends BuiltInRule {
 
     private static Stream<Problem> banned(Facts facts, FenceDevice device) {
         List<LocationConstraint> constraints = facts.locations().of(device.primitive());
-        return constraints.isEmpty() || facts.nodes().clusterNodes().isEmpty() || !facts.fencePaths().executors(device).isEmpty()
+        return constraints.isEmpty() || facts.nodes().clusterNodes().isEmpty() || !FencePaths.of(facts).executors(device).isEmpty()
                 ? Stream.empty()
                 : Stream.of(withLifting(facts, device,
                         Problem.of("Location constraints leave fence device " + device.name() + " no eligible node.",

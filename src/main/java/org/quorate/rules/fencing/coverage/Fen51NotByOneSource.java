@@ -7,10 +7,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FailureDomain;
-import org.quorate.analysis.FenceAgent;
-import org.quorate.analysis.FenceDevice;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.domains.FailureDomain;
+import org.quorate.analysis.domains.FailureDomains;
+import org.quorate.analysis.fencing.FenceAgent;
+import org.quorate.analysis.fencing.FenceDevice;
+import org.quorate.analysis.fencing.availability.FenceAvailability;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.finding.Trait;
 import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
@@ -51,7 +53,7 @@ final class Fen51NotByOneSource extends BuiltInRule {
                 .filter(node -> facts.fencing().isEnabled() && node.kind() != Node.Kind.GUEST && !facts.fencing().isByWatchdog(node))
                 .forEach(node -> {
                     List<FenceDevice> devices = facts.fencing().covering(node.name()).toList();
-                    if (areForOnePdu(devices) && facts.fencePaths().wiring().pdu(devices.getFirst()).isEmpty()) {
+                    if (areForOnePdu(devices) && facts.fenceWiring().pdu(devices.getFirst()).isEmpty()) {
                         only.computeIfAbsent(devices.getFirst(), _ -> new ArrayList<>()).add(node);
                     }
                 });
@@ -69,8 +71,8 @@ final class Fen51NotByOneSource extends BuiltInRule {
 
     /// the smallest thing without which a node goes on running and can no longer be fenced
     private static Optional<FailureDomain> only(Facts facts, Node node) {
-        return Stream.of(FailureDomain.Kind.FEED, FailureDomain.Kind.PDU).flatMap(facts.failureDomains()::of)
-                .filter(source -> facts.fenceAvailability().losesFencing(node, facts.failureDomains().outage(source)))
+        return Stream.of(FailureDomain.Kind.FEED, FailureDomain.Kind.PDU).flatMap(FailureDomains.of(facts)::of)
+                .filter(source -> FenceAvailability.of(facts).losesFencing(node, FailureDomains.of(facts).outage(source)))
                 .reduce((_, later) -> later);
     }
 }

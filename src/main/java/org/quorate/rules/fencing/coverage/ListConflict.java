@@ -3,7 +3,7 @@ package org.quorate.rules.fencing.coverage;
 import java.util.List;
 import org.quorate.agents.Verb;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceDevice;
+import org.quorate.analysis.fencing.FenceDevice;
 import org.quorate.fencing.FenceTargets;
 import org.quorate.rules.Problem;
 import org.quorate.rules.fencing.TargetRemedy;

@@ -1,7 +1,7 @@
 package org.quorate.rules.fencing.delays;
 
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.rules.Problem;
 import org.quorate.simulate.fencing.FenceRace;
 

@@ -3,8 +3,9 @@ package org.quorate.rules.fencing.delays;
 import java.util.List;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceDevice;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.fencing.FenceDevice;
+import org.quorate.analysis.fencing.availability.FenceDelays;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.finding.Trait;
 import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
@@ -22,14 +23,14 @@ final class Fen28TwoNodesNeedDelay extends BuiltInRule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        if (!facts.fenceDelays().isRace() || facts.fenceDelays().inRace() > 0) {
+        if (!FenceDelays.of(facts).isRace() || FenceDelays.of(facts).inRace() > 0) {
             return Stream.empty();
         }
         List<Node> nodes = facts.nodes().clusterNodes();
-        List<String> prompt = nodes.stream().flatMap(facts.fenceDelays()::prompt).map(FenceDevice::name).distinct().toList();
+        List<String> prompt = nodes.stream().flatMap(FenceDelays.of(facts)::prompt).map(FenceDevice::name).distinct().toList();
         Problem problem = Problem.of("%s and %s can fence each other at the same time: %s."
                 .formatted(nodes.getFirst().name(), nodes.getLast().name(),
-                facts.fenceDelays().longest() == 0 ? "no fence device has a delay"
+                FenceDelays.of(facts).longest() == 0 ? "no fence device has a delay"
                         : "%s %s no delay".formatted(Names.listed(prompt, 3), Count.form(prompt.size(), "has", "have"))),
                 nodes.stream().map(Node::element).toList())
                 .because("After a split, both nodes can be fenced, which stops all resources.");

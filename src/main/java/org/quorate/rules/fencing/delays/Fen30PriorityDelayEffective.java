@@ -2,8 +2,9 @@ package org.quorate.rules.fencing.delays;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.quorate.analysis.Durations;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.fencing.availability.FenceDelays;
+import org.quorate.analysis.values.Durations;
 import org.quorate.model.Nv;
 import org.quorate.model.Resource;
 import org.quorate.rules.BuiltInRule;
@@ -19,7 +20,7 @@ final class Fen30PriorityDelayEffective extends BuiltInRule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        long delay = facts.fenceDelays().byPriority();
+        long delay = FenceDelays.of(facts).byPriority();
         return delay == 0 ? Stream.empty() : Stream.concat(priorities(facts), room(facts, delay));
     }
 
@@ -35,7 +36,7 @@ final class Fen30PriorityDelayEffective extends BuiltInRule {
     }
 
     private static Stream<Problem> room(Facts facts, long delay) {
-        long longest = facts.fenceDelays().longest();
+        long longest = FenceDelays.of(facts).longest();
         return delay >= 2 * longest ? Stream.empty()
                 : Stream.of(Problem.of("priority-fencing-delay is %s; expected at least %s (2 × the longest device delay, %s)."
                 .formatted(Durations.seconds(delay), Durations.seconds(2 * longest), Durations.seconds(longest)))

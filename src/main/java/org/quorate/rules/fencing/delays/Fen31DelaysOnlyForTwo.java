@@ -3,7 +3,7 @@ package org.quorate.rules.fencing.delays;
 import java.util.List;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceDevice;
+import org.quorate.analysis.fencing.FenceDevice;
 import org.quorate.fencing.DeviceDelays;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.BuiltInRule;

@@ -8,9 +8,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentCatalogue;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceAgent;
-import org.quorate.analysis.FenceDevice;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.fencing.FenceAgent;
+import org.quorate.analysis.fencing.FenceDevice;
+import org.quorate.analysis.fencing.availability.FencePaths;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.fencing.FenceEndpoint;
 import org.quorate.finding.Trait;
 import org.quorate.model.ClusterPart;
@@ -56,7 +57,7 @@ final class Fen10OneControllerOneNode extends BuiltInRule {
     }
 
     private static Optional<String> sharedCable(Facts facts, FenceDevice device, String target) {
-        List<String> executors = facts.fencePaths().executors(device).stream().map(Node::name)
+        List<String> executors = FencePaths.of(facts).executors(device).stream().map(Node::name)
                 .filter(name -> !name.equals(target)).toList();
         return executors.size() < 2 ? Optional.empty()
                 : Optional.of("can run on %s, but only one node has the reset cable to %s".formatted(Names.listed(executors, 3), target));
@@ -106,6 +107,6 @@ final class Fen10OneControllerOneNode extends BuiltInRule {
 
     private static Optional<String> drawnAddress(Facts facts, FenceDevice device) {
         return device.targets().size() != 1 ? Optional.empty() : facts.nodes().find(device.targets().iterator().next())
-                .flatMap(facts.fencePaths().wiring()::controllerAddress);
+                .flatMap(facts.fenceWiring()::controllerAddress);
     }
 }

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceAgent;
-import org.quorate.analysis.FenceDevice;
-import org.quorate.analysis.FenceLogin;
+import org.quorate.analysis.fencing.FenceAgent;
+import org.quorate.analysis.fencing.FenceDevice;
+import org.quorate.analysis.fencing.FenceLogin;
 import org.quorate.model.ClusterPart;
 import org.quorate.model.Pdu;
 import org.quorate.model.edit.Edit;
@@ -53,8 +53,8 @@ final class Fen15AddressAndLogin extends BuiltInRule {
     }
 
     private static Optional<String> drawnAddress(Facts facts, FenceDevice device) {
-        return device.agent() != FenceAgent.CONTROLLER ? facts.fencePaths().wiring().pdu(device).flatMap(Pdu::address)
+        return device.agent() != FenceAgent.CONTROLLER ? facts.fenceWiring().pdu(device).flatMap(Pdu::address)
                 : device.targets().size() != 1 ? Optional.empty() : facts.nodes().find(device.targets().iterator().next())
-                        .flatMap(facts.fencePaths().wiring()::controllerAddress);
+                        .flatMap(facts.fenceWiring()::controllerAddress);
     }
 }

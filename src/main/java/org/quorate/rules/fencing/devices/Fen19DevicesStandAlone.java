@@ -3,7 +3,7 @@ package org.quorate.rules.fencing.devices;
 import java.util.List;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceDevice;
+import org.quorate.analysis.fencing.FenceDevice;
 import org.quorate.model.Clone;
 import org.quorate.model.ColocationConstraint;
 import org.quorate.model.ColocationSetConstraint;

@@ -5,8 +5,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceAgent;
-import org.quorate.analysis.FenceDevice;
+import org.quorate.analysis.fencing.FenceAgent;
+import org.quorate.analysis.fencing.FenceDevice;
+import org.quorate.analysis.fencing.availability.FencingMatrix;
 import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
 import org.quorate.rules.ResourceRemedy;
@@ -31,7 +32,7 @@ final class Fen33SerialFencing extends BuiltInRule {
 
     /// Counts the nodes for which each device is tried first.
     private static Map<String, Long> targets(Facts facts) {
-        return facts.fencingMatrix().byDevice().flatMap(row -> row.possible().stream().limit(1))
+        return FencingMatrix.of(facts).byDevice().flatMap(row -> row.possible().stream().limit(1))
                 .flatMap(way -> way.devices().stream().distinct()).collect(Collectors.groupingBy(name -> name, Collectors.counting()));
     }
 

@@ -3,8 +3,8 @@ package org.quorate.rules.fencing.devices;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FencingMatrix;
-import org.quorate.analysis.Verdict.Cause;
+import org.quorate.analysis.fencing.availability.FencingMatrix;
+import org.quorate.analysis.fencing.availability.Verdict.Cause;
 import org.quorate.finding.Trait;
 import org.quorate.model.VirtualMachine;
 import org.quorate.rules.BuiltInRule;
@@ -20,7 +20,7 @@ final class Fen34VirtualMembersFenced extends BuiltInRule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        return facts.fencingMatrix().byDevice().filter(row -> row.node().isClusterNode())
+        return FencingMatrix.of(facts).byDevice().filter(row -> row.node().isClusterNode())
                 .flatMap(row -> facts.topology().find(row.node().machine(), VirtualMachine.class).stream()
                         .flatMap(vm -> problem(row, vm).stream()));
     }

@@ -3,14 +3,16 @@ package org.quorate.rules.fencing.devices;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.quorate.analysis.Addresses;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceAgent;
-import org.quorate.analysis.FenceDevice;
-import org.quorate.analysis.FenceWiring;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Verdict;
-import org.quorate.analysis.Verdict.Cause;
+import org.quorate.analysis.addresses.Addresses;
+import org.quorate.analysis.fencing.FenceAgent;
+import org.quorate.analysis.fencing.FenceDevice;
+import org.quorate.analysis.fencing.FenceWiring;
+import org.quorate.analysis.fencing.availability.FencePaths;
+import org.quorate.analysis.fencing.availability.Verdict;
+import org.quorate.analysis.fencing.availability.Verdict.Cause;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.Endpoints;
 import org.quorate.fencing.FenceTargets;
 import org.quorate.finding.Trait;
 import org.quorate.model.Host;
@@ -39,7 +41,7 @@ final class Fen50ReachesItsTarget extends BuiltInRule {
     public Stream<Problem> check(Facts facts) {
         return facts.fencing().devices().stream().flatMap(device -> facts.fencing().reachedBy(device).stream()
                 .filter(node -> node.kind() != Node.Kind.GUEST && device.reach(node.name()) == FenceDevice.Reach.YES)
-                .flatMap(node -> facts.fencePaths().target(device, node).reasons().stream()
+                .flatMap(node -> FencePaths.of(facts).target(device, node).reasons().stream()
                         .filter(reason -> reason.cause() == Cause.OTHER_MACHINE || reason.cause() == Cause.WRONG_OUTLET)
                         .map(reason -> problem(facts, device, node, reason))));
     }
@@ -51,7 +53,7 @@ final class Fen50ReachesItsTarget extends BuiltInRule {
                 .because("Fencing can power off the wrong host while the node keeps running.").because(reason.text() + ".");
         Host host = facts.topology().find(node.machine(), Host.class).orElseThrow();
         List<FenceDevice> others = facts.fencing().covering(node.name())
-                .filter(each -> !each.equals(device) && facts.fencePaths().target(each, node).isPossible()).toList();
+                .filter(each -> !each.equals(device) && FencePaths.of(facts).target(each, node).isPossible()).toList();
         List<FenceDevice> alike =
                 others.stream().filter(each -> each.agent() == device.agent() && each.reach(node.name()) == FenceDevice.Reach.YES).toList();
         return device.agent() == FenceAgent.CONTROLLER ? ofController(problem, facts, device, node, host, others, alike)
@@ -67,16 +69,16 @@ final class Fen50ReachesItsTarget extends BuiltInRule {
                     .map(edit -> problem.fix(edit.label() + " of " + device.name(), edit))
                     .orElseGet(() -> FenceRemedy.offerRemoval(problem, facts, device, node.name()));
         }
-        Optional<Edit> own = facts.fencePaths().wiring().controllerAddress(node).filter(_ -> device.targets().size() == 1)
+        Optional<Edit> own = facts.fenceWiring().controllerAddress(node).filter(_ -> device.targets().size() == 1)
                 .map(address -> ResourceRemedy.setParameter(device.primitive(), device.addressParameter(), address));
-        if (facts.fencePaths().wiring().behind(device, node.name()).isPresent()) {
+        if (facts.fenceWiring().behind(device, node.name()).isPresent()) {
             Problem corrected = own.map(problem::fix).orElse(problem);
             return others.isEmpty() ? corrected : corrected.choice(TargetRemedy.remove(device, node.name()));
         }
         if (isOutsideItsNetwork(facts, host, device.address().orElseThrow())) {
             return own.map(problem::fix).orElse(problem);
         }
-        if (!facts.endpoints().addressBook().owners(device.address().orElseThrow()).isEmpty()) {
+        if (!Endpoints.of(facts).addressBook().owners(device.address().orElseThrow()).isEmpty()) {
             return own.map(problem::choice).orElse(problem);
         }
         return own.map(edit -> problem.choice(edit).choice(Remedy.change(
@@ -87,7 +89,7 @@ final class Fen50ReachesItsTarget extends BuiltInRule {
 
     /// A copied device keeps the target of its original. Returns the node whose BMC it addresses, if no other BMC device fences that one.
     private static Optional<Node> unfencedOwner(Facts facts, FenceDevice device, Node target) {
-        return facts.fencePaths().wiring().behind(device, target.name()).filter(_ -> device.targets().size() == 1).stream()
+        return facts.fenceWiring().behind(device, target.name()).filter(_ -> device.targets().size() == 1).stream()
                 .flatMap(host -> facts.nodes().on(host.id()).stream())
                 .filter(owner -> facts.fencing().covering(owner.name()).noneMatch(each -> each.agent() == FenceAgent.CONTROLLER))
                 .findFirst();
@@ -101,7 +103,7 @@ final class Fen50ReachesItsTarget extends BuiltInRule {
     /// A device on another PDU does not cut what this one was to cut.
     private static Problem ofOutlets(Problem problem, Facts facts, FenceDevice device, Node node, Host host, List<FenceDevice> others,
             List<FenceDevice> alike) {
-        FenceWiring wiring = facts.fencePaths().wiring();
+        FenceWiring wiring = facts.fenceWiring();
         Optional<Pdu> wired = facts.topology().find(wiring.of(device).flatMap(Primitive.Wiring::unit), Pdu.class);
         Optional<String> wiredAddress = wired.filter(_ -> !wired.equals(wiring.pdu(device))).flatMap(Pdu::address);
         if (wiredAddress.isPresent()) {

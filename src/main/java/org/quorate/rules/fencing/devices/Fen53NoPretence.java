@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceDevice;
-import org.quorate.analysis.FencingMatrix;
-import org.quorate.analysis.Verdict.Cause;
+import org.quorate.analysis.fencing.FenceDevice;
+import org.quorate.analysis.fencing.availability.FencingMatrix;
+import org.quorate.analysis.fencing.availability.Verdict.Cause;
 import org.quorate.finding.Severity;
 import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.GoalImpact;
@@ -20,7 +20,7 @@ final class Fen53NoPretence extends BuiltInRule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        List<FencingMatrix.ByDevice> rows = facts.fencingMatrix().byDevice().filter(FencingMatrix.ByDevice::enabled).toList();
+        List<FencingMatrix.ByDevice> rows = FencingMatrix.of(facts).byDevice().filter(FencingMatrix.ByDevice::enabled).toList();
         Stream<Problem> possible = rows.stream().flatMap(row -> reporting(facts, row).filter(way -> isUncertain(row, way)))
                 .flatMap(way -> way.devices().stream()).distinct().flatMap(name -> facts.fencing().device(name).stream())
                 .map(Fen53NoPretence::withUnknownTargets);

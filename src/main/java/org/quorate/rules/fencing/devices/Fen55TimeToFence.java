@@ -7,16 +7,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
-import org.quorate.analysis.Durations;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceAgent;
-import org.quorate.analysis.FenceAgentTimes;
-import org.quorate.analysis.FenceDevice;
-import org.quorate.analysis.FenceTimeouts;
-import org.quorate.analysis.FencingTimes;
-import org.quorate.analysis.Platform;
-import org.quorate.analysis.TimedStep;
-import org.quorate.analysis.WatchdogWait;
+import org.quorate.analysis.fencing.FenceAgent;
+import org.quorate.analysis.fencing.FenceDevice;
+import org.quorate.analysis.fencing.FenceTimeouts;
+import org.quorate.analysis.fencing.availability.FencingTimes;
+import org.quorate.analysis.fencing.availability.WatchdogWait;
+import org.quorate.analysis.hardware.Platform;
+import org.quorate.analysis.values.Durations;
+import org.quorate.analysis.values.TimedStep;
 import org.quorate.finding.Severity;
 import org.quorate.model.Primitive;
 import org.quorate.rules.BuiltInRule;
@@ -119,7 +118,7 @@ final class Fen55TimeToFence extends BuiltInRule {
     }
 
     private static Optional<Problem> hurried(Facts facts, FenceDevice device) {
-        TimedStep step = FenceAgentTimes.of(facts, device).step();
+        TimedStep step = facts.fenceTimeouts().times(device).step();
         boolean isCalled = device.agent() != FenceAgent.WATCHDOG && device.agent() != FenceAgent.PRETENCE;
         return !isCalled || step.timeout() <= 0 || step.timesOut() || !step.mayTimeOut() ? Optional.empty()
                 : Optional.of(outlasting(facts, device, step).withCase("power-cycle").because(IMPACT.formatted(step.option())));
@@ -128,7 +127,7 @@ final class Fen55TimeToFence extends BuiltInRule {
     /// The agent succeeds as soon as the crash kernel reports, so only the end of its wait is lost. The defaults are equal.
     private static Optional<Problem> kdump(Facts facts, FenceDevice device) {
         FenceTimeouts.Limit limit = facts.fenceTimeouts().ofPacemaker(device);
-        return FenceAgentTimes.of(facts, device).silence().filter(wait -> wait != limit.millis())
+        return facts.fenceTimeouts().times(device).silence().filter(wait -> wait != limit.millis())
                 .map(wait -> new TimedStep(wait, TimedStep.Basis.STATED, "its timeout", limit.millis(), limit.option()))
                 .filter(TimedStep::timesOut).map(step -> outlasting(facts, device, step).withCase(KDUMP)
                         .because("If the crash kernel reports later, the next fencing level resets the node during its dump."));

@@ -3,10 +3,10 @@ package org.quorate.rules.fencing.devices;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceAgentTimes;
-import org.quorate.analysis.FenceDevice;
-import org.quorate.analysis.FenceValues;
-import org.quorate.analysis.WatchdogWait.ShortTimeout;
+import org.quorate.analysis.fencing.FenceAgentTimes;
+import org.quorate.analysis.fencing.FenceDevice;
+import org.quorate.analysis.fencing.FenceValues;
+import org.quorate.analysis.fencing.availability.WatchdogWait.ShortTimeout;
 import org.quorate.model.ClusterPart;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.BuiltInRule;
@@ -30,7 +30,7 @@ final class Fen58AgentsAcceptTheirValues extends BuiltInRule {
     }
 
     private static Stream<Problem> refused(Facts facts, FenceDevice device) {
-        return FenceValues.refused(facts, device)
+        return FenceValues.refused(facts.fenceTimeouts(), device)
                 .map(refusal -> Problem.of(refusal.text() + ".", device.primitive().id()).at(refusal.parameter())
                         .withCase(switch (refusal.kind()) {
                             case NOT_A_NUMBER -> "not-a-number";
@@ -42,7 +42,7 @@ final class Fen58AgentsAcceptTheirValues extends BuiltInRule {
 
     /// FEN-40 reports an SBD device that times out without such a parameter.
     private static Optional<Problem> longWait(Facts facts, FenceDevice device) {
-        FenceAgentTimes times = FenceAgentTimes.of(facts, device);
+        FenceAgentTimes times = facts.fenceTimeouts().times(device);
         return times.waitParameter().filter(_ -> times.step().timesOut())
                 .map(parameter -> Problem.of("%s %s.".formatted(device.name(), times.step().comparison()), device.primitive().id())
                         .at(parameter).withCase("long-wait"))

@@ -4,12 +4,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentCatalogue;
-import org.quorate.analysis.Addresses;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceAgent;
-import org.quorate.analysis.FenceDevice;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.OwnAddresses;
+import org.quorate.analysis.addresses.Addresses;
+import org.quorate.analysis.addresses.OwnAddresses;
+import org.quorate.analysis.fencing.FenceAgent;
+import org.quorate.analysis.fencing.FenceDevice;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.Endpoints;
 import org.quorate.fencing.FenceTargets;
 import org.quorate.finding.Severity;
 import org.quorate.model.CibBoolean;
@@ -75,9 +76,9 @@ final class Fen59DevicesAnswer extends BuiltInRule {
     /// FEN-50 and FEN-24 report the address of another PDU.
     private static Optional<Problem> besideItsPdu(Facts facts, FenceDevice device) {
         Optional<String> address = device.address().filter(each -> device.agent() == FenceAgent.OUTLET && Addresses.isNumeric(each))
-                .filter(each -> facts.endpoints().addressBook().owners(each).stream()
+                .filter(each -> Endpoints.of(facts).addressBook().owners(each).stream()
                         .noneMatch(owner -> facts.topology().find(owner.element(), Pdu.class).isPresent()));
-        return address.flatMap(_ -> facts.fencePaths().wiring().pdu(device)).filter(pdu -> pdu.address().filter(Addresses::isNumeric)
+        return address.flatMap(_ -> facts.fenceWiring().pdu(device)).filter(pdu -> pdu.address().filter(Addresses::isNumeric)
                 .isPresent())
                 .map(pdu -> problem(device.primitive(), "other-address",
                         "connects to %s, but its PDU %s has the address %s".formatted(address.get(), pdu.name(), pdu.address()
@@ -89,13 +90,13 @@ final class Fen59DevicesAnswer extends BuiltInRule {
     ///
     /// Source: daemons/fenced/fenced_commands.c (`dynamic_list_search_cb`)
     private static Optional<Problem> withoutHostMap(Facts facts, FenceDevice device) {
-        if (device.agent() != FenceAgent.OUTLET || facts.fencePaths().wiring().pdu(device).isEmpty()) {
+        if (device.agent() != FenceAgent.OUTLET || facts.fenceWiring().pdu(device).isEmpty()) {
             return Optional.empty();
         }
         for (Node node : facts.nodes().all()) {
             Optional<String> outlet = facts.topology().find(node.machine(), Host.class)
                     .filter(_ -> device.isUnknownFor(node) && device.receivesNameOf(node.name())).stream()
-                    .flatMap(host -> facts.fencePaths().wiring().cut(device, node, host).stream())
+                    .flatMap(host -> facts.fenceWiring().cut(device, node, host).stream())
                     .flatMap(supply -> supply.outlet().stream()).filter(name -> !name.equalsIgnoreCase(node.name())).findFirst();
             if (outlet.isPresent()) {
                 return Optional.of(problem(device.primitive(), "no-host-map",

@@ -3,12 +3,13 @@ package org.quorate.rules.fencing.devices;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.quorate.analysis.Drift;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceDevice;
-import org.quorate.analysis.FencingMatrix;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Verdict;
+import org.quorate.analysis.failover.Drift;
+import org.quorate.analysis.fencing.FenceDevice;
+import org.quorate.analysis.fencing.availability.FencePaths;
+import org.quorate.analysis.fencing.availability.FencingMatrix;
+import org.quorate.analysis.fencing.availability.Verdict;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.model.Bundle;
 import org.quorate.model.Clone;
 import org.quorate.model.Primitive;
@@ -30,7 +31,7 @@ final class Fen63NotByAFloatingAddress extends BuiltInRule {
     @Override
     public Stream<Problem> check(Facts facts) {
         List<FencingMatrix.ByDevice> dependent =
-                facts.fencingMatrix().byDevice().filter(row -> row.dependsOn(Verdict.Cause.NEEDS_RESOURCE)).toList();
+                FencingMatrix.of(facts).byDevice().filter(row -> row.dependsOn(Verdict.Cause.NEEDS_RESOURCE)).toList();
         return facts.fencing().devices().stream().filter(device -> facts.fencing().isEnabled() && device.enabled())
                 .filter(device -> !Fen59DevicesAnswer.hasOwnAddressAsBmc(facts, device))
                 .flatMap(device -> {
@@ -44,7 +45,7 @@ final class Fen63NotByAFloatingAddress extends BuiltInRule {
     private static Optional<Problem> loop(Facts facts, FenceDevice device, List<FencingMatrix.ByDevice> dependent) {
         return dependent.stream().filter(row -> row.possible().stream().anyMatch(way -> way.uses(device.name())))
                 .map(FencingMatrix.ByDevice::node)
-                .flatMap(node -> facts.fencePaths().neededResources(device, node).stream()
+                .flatMap(node -> FencePaths.of(facts).neededResources(device, node).stream()
                         .filter(resource -> node.isClusterNode() || facts.locations().allows(resource, node)))
                 .findFirst()
                 .map(resource -> Problem.of("%s depends on %s, which this cluster runs.".formatted(device.name(), resource.name()),
@@ -55,7 +56,7 @@ final class Fen63NotByAFloatingAddress extends BuiltInRule {
 
     /// The targets of a device that no device or fencing level can fence without the address.
     private static List<Node> dependentTargets(Facts facts, FenceDevice device, Primitive address) {
-        return facts.fencingMatrix().byDevice().filter(row -> row.possible().stream().anyMatch(way -> way.uses(device.name())))
+        return FencingMatrix.of(facts).byDevice().filter(row -> row.possible().stream().anyMatch(way -> way.uses(device.name())))
                 .filter(row -> alwaysNeeds(facts, row, address)).map(FencingMatrix.ByDevice::node).toList();
     }
 

@@ -8,10 +8,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceActions.Substitution;
-import org.quorate.analysis.FenceAgent;
-import org.quorate.analysis.FenceDevice;
-import org.quorate.analysis.FencingMatrix;
+import org.quorate.analysis.fencing.FenceActions.Substitution;
+import org.quorate.analysis.fencing.FenceAgent;
+import org.quorate.analysis.fencing.FenceDevice;
+import org.quorate.analysis.fencing.availability.FencingMatrix;
 import org.quorate.model.ClusterPart;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.BuiltInRule;
@@ -32,7 +32,7 @@ final class Fen64ActionsStopTheNode extends BuiltInRule {
     @Override
     public Stream<Problem> check(Facts facts) {
         Map<List<Substitution>, Set<String>> nodesByCause = new LinkedHashMap<>();
-        for (FencingMatrix.ByDevice row : facts.fencingMatrix().byDevice().filter(FencingMatrix.ByDevice::enabled).toList()) {
+        for (FencingMatrix.ByDevice row : FencingMatrix.of(facts).byDevice().filter(FencingMatrix.ByDevice::enabled).toList()) {
             for (FencingMatrix.Way way : row.possible()) {
                 List<Substitution> cause = facts.fencing().defeatingActions(way.devices());
                 if (!cause.isEmpty()) {

@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 import org.quorate.agents.SecretParameters;
 import org.quorate.agents.Verb;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceDevice;
+import org.quorate.analysis.fencing.FenceDevice;
 import org.quorate.model.ClusterPart;
 import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;

@@ -12,9 +12,9 @@ import org.quorate.agents.AgentTrait;
 import org.quorate.agents.Asset;
 import org.quorate.agents.ServerAddress;
 import org.quorate.agents.Verb;
-import org.quorate.analysis.Addresses;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceDevice;
+import org.quorate.analysis.addresses.Addresses;
+import org.quorate.analysis.fencing.FenceDevice;
 import org.quorate.model.Primitive;
 
 /// Finds the resources that move the addresses and DNS names in a fence device's parameters.

@@ -3,9 +3,9 @@ package org.quorate.rules.fencing.levels;
 import java.util.List;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceDevice;
-import org.quorate.analysis.FencingMatrix;
-import org.quorate.analysis.Verdict.Cause;
+import org.quorate.analysis.fencing.FenceDevice;
+import org.quorate.analysis.fencing.availability.FencingMatrix;
+import org.quorate.analysis.fencing.availability.Verdict.Cause;
 import org.quorate.fencing.Outlets;
 import org.quorate.model.FencingLevel;
 import org.quorate.model.Host;
@@ -24,7 +24,7 @@ final class Fen22LevelDeviceCoversTarget extends BuiltInRule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        return facts.fencingMatrix().byDevice().flatMap(row -> row.ways().stream().flatMap(way -> way.level().stream()
+        return FencingMatrix.of(facts).byDevice().flatMap(row -> row.ways().stream().flatMap(way -> way.level().stream()
                 .flatMap(level -> way.cells().stream().filter(cell -> cell.verdict().has(Cause.NOT_A_TARGET))
                         .map(cell -> problem(facts, row, level, cell)))));
     }
@@ -35,7 +35,7 @@ final class Fen22LevelDeviceCoversTarget extends BuiltInRule {
         Problem problem = Problem.of("Fencing level %s uses %s, which does not target %s.".formatted(level.name(), device.name(), node),
                 level.id(), device.primitive().id()).atValue(device.name())
                 .because("The level always fails for this node.");
-        List<String> outlets = facts.fencePaths().wiring().pdu(device)
+        List<String> outlets = facts.fenceWiring().pdu(device)
                 .flatMap(pdu -> facts.topology().find(row.node().machine(), Host.class).map(host -> Outlets.on(pdu, host))).orElse(List.of());
         Problem extended = (outlets.isEmpty() ? TargetRemedy.add(device, node) : TargetRemedy.setOutlets(device, node, outlets))
                 .map(edit -> edit.completed(FencingBuilder::complete)).map(problem::fix).orElse(problem);

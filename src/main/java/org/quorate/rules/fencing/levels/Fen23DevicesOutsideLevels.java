@@ -5,10 +5,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceAgent;
-import org.quorate.analysis.FenceDevice;
-import org.quorate.analysis.FencingMatrix;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.fencing.FenceAgent;
+import org.quorate.analysis.fencing.FenceDevice;
+import org.quorate.analysis.fencing.availability.FencePaths;
+import org.quorate.analysis.fencing.availability.FencingMatrix;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.finding.Trait;
 import org.quorate.model.FencingLevel;
 import org.quorate.model.Host;
@@ -31,7 +32,7 @@ final class Fen23DevicesOutsideLevels extends BuiltInRule {
 
     /// A device that finds its targets itself names nobody, and is of no use all the same where every node has levels.
     private static Stream<Problem> neverTried(Facts facts) {
-        List<Node> nodes = facts.fencingMatrix().byDevice().map(FencingMatrix.ByDevice::node).toList();
+        List<Node> nodes = FencingMatrix.of(facts).byDevice().map(FencingMatrix.ByDevice::node).toList();
         Set<String> inLevels =
                 facts.topology().all(FencingLevel.class).flatMap(level -> level.devices().stream()).collect(Collectors.toSet());
         return nodes.stream().anyMatch(node -> facts.fencing().levels(node.name()).isEmpty()) ? Stream.empty()
@@ -45,7 +46,7 @@ final class Fen23DevicesOutsideLevels extends BuiltInRule {
     }
 
     private static Stream<Problem> named(Facts facts) {
-        return facts.fencingMatrix().byDevice().filter(row -> row.ways().stream().anyMatch(way -> way.level().isPresent()))
+        return FencingMatrix.of(facts).byDevice().filter(row -> row.ways().stream().anyMatch(way -> way.level().isPresent()))
                 .flatMap(row -> facts.fencing().covering(row.node().name())
                         .filter(device -> device.reach(row.node().name()) == FenceDevice.Reach.YES)
                         .filter(device -> row.ways().stream().noneMatch(way -> way.uses(device.name())))
@@ -72,12 +73,12 @@ final class Fen23DevicesOutsideLevels extends BuiltInRule {
     private static List<String> together(Facts facts, FencingMatrix.ByDevice row, FenceDevice device) {
         List<String> alone = List.of(device.name());
         boolean known = facts.topology().find(row.node().machine(), Host.class).filter(host -> !host.supplies().isEmpty()).isPresent();
-        if (device.agent() != FenceAgent.OUTLET || !known || facts.fencePaths().cutsAllPower(alone, row.node())) {
+        if (device.agent() != FenceAgent.OUTLET || !known || FencePaths.of(facts).cutsAllPower(alone, row.node())) {
             return alone;
         }
         List<String> outlets = facts.fencing().covering(row.node().name()).filter(each -> each.agent() == FenceAgent.OUTLET)
                 .filter(each -> each.reach(row.node().name()) == FenceDevice.Reach.YES)
                 .map(FenceDevice::name).toList();
-        return facts.fencePaths().cutsAllPower(outlets, row.node()) ? outlets : List.of();
+        return FencePaths.of(facts).cutsAllPower(outlets, row.node()) ? outlets : List.of();
     }
 }

@@ -4,12 +4,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceAgent;
-import org.quorate.analysis.FenceDevice;
-import org.quorate.analysis.FencingMatrix;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Verdict;
-import org.quorate.analysis.Verdict.Cause;
+import org.quorate.analysis.fencing.FenceAgent;
+import org.quorate.analysis.fencing.FenceDevice;
+import org.quorate.analysis.fencing.availability.FencePaths;
+import org.quorate.analysis.fencing.availability.FencingMatrix;
+import org.quorate.analysis.fencing.availability.Verdict;
+import org.quorate.analysis.fencing.availability.Verdict.Cause;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.finding.Trait;
 import org.quorate.model.FencingLevel;
 import org.quorate.model.Host;
@@ -39,7 +40,7 @@ final class Fen24AllOutletsInOneLevel extends BuiltInRule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        List<PartialCut> cuts = facts.fencingMatrix().byDevice()
+        List<PartialCut> cuts = FencingMatrix.of(facts).byDevice()
                 .flatMap(row -> row.ways().stream().filter(way -> way.verdict().has(Cause.PART_OF_POWER)).limit(1)
                         .map(way -> new PartialCut(row, way, outlets(facts, row.node())))).toList();
         return Problem.byCause(cuts, cut -> List.of(cut.devices(), cut.outlets()), same -> problem(facts, same));
@@ -56,7 +57,7 @@ final class Fen24AllOutletsInOneLevel extends BuiltInRule {
     private static List<String> outlets(Facts facts, Node node) {
         List<String> outlets = facts.fencing().devices().stream().filter(device -> device.enabled() && device.agent() == FenceAgent.OUTLET
                 && device.reach(node.name()) == FenceDevice.Reach.YES).map(FenceDevice::name).toList();
-        return facts.fencePaths().cutsAllPower(outlets, node) ? outlets : List.of();
+        return FencePaths.of(facts).cutsAllPower(outlets, node) ? outlets : List.of();
     }
 
     private static Problem problem(Facts facts, List<PartialCut> same) {
@@ -82,7 +83,7 @@ final class Fen24AllOutletsInOneLevel extends BuiltInRule {
     private static Optional<Edit> merge(Facts facts, FencingMatrix.ByDevice row, List<String> outlets, String label) {
         List<FencingLevel> partial = row.ways().stream()
                 .filter(way -> way.verdict().has(Cause.PART_OF_POWER)).flatMap(way -> way.level().stream()).toList();
-        boolean fitsAll = partial.getFirst().target() instanceof FencingLevel.NodeTarget || facts.fencingMatrix().byDevice()
+        boolean fitsAll = partial.getFirst().target() instanceof FencingLevel.NodeTarget || FencingMatrix.of(facts).byDevice()
                 .filter(other -> facts.fencing().levels(other.node().name()).contains(partial.getFirst()))
                 .allMatch(other -> outlets(facts, other.node()).equals(outlets));
         Edit merged = FenceRemedy.setDevices(label, partial.getFirst(), outlets);

@@ -3,9 +3,10 @@ package org.quorate.rules.fencing.levels;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceAgent;
-import org.quorate.analysis.Verdict.Cause;
-import org.quorate.analysis.Verdict;
+import org.quorate.analysis.fencing.FenceAgent;
+import org.quorate.analysis.fencing.availability.FencingMatrix;
+import org.quorate.analysis.fencing.availability.Verdict;
+import org.quorate.analysis.fencing.availability.Verdict.Cause;
 import org.quorate.finding.Trait;
 import org.quorate.model.FailureKind;
 import org.quorate.model.Host;
@@ -32,7 +33,7 @@ final class Fen25ControllerSharesPower extends BuiltInRule implements OutageRule
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        return facts.fencingMatrix().byDevice().filter(row -> row.dependsOn(Cause.CONTROLLER_POWER)).map(row -> {
+        return FencingMatrix.of(facts).byDevice().filter(row -> row.dependsOn(Cause.CONTROLLER_POWER)).map(row -> {
             Problem problem = Problem.of(row.node().name() + " cannot be fenced after a power failure, because its BMC loses power too.",
                     row.node().element())
                     .because("The cluster does not recover the resources of the node until an operator confirms that it is off.");

@@ -4,12 +4,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.quorate.analysis.Endpoint;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FencingMatrix;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Verdict;
-import org.quorate.analysis.Verdict.Cause;
+import org.quorate.analysis.fencing.availability.FencingMatrix;
+import org.quorate.analysis.fencing.availability.Verdict;
+import org.quorate.analysis.fencing.availability.Verdict.Cause;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.Endpoint;
+import org.quorate.analysis.paths.Flows;
 import org.quorate.finding.Severity;
 import org.quorate.finding.Trait;
 import org.quorate.rules.BuiltInRule;
@@ -32,7 +33,7 @@ final class Fen26PathApartFromLinks extends BuiltInRule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        return facts.fencingMatrix().byDevice().filter(row -> row.dependsOn(Cause.CLUSTER_NETWORK)).map(row -> problem(facts, row));
+        return FencingMatrix.of(facts).byDevice().filter(row -> row.dependsOn(Cause.CLUSTER_NETWORK)).map(row -> problem(facts, row));
     }
 
     /// Levels or devices that contact the same hardware count once.
@@ -43,7 +44,7 @@ final class Fen26PathApartFromLinks extends BuiltInRule {
     }
 
     private static List<String> hardware(Facts facts, String name, Node node) {
-        return facts.fencing().device(name).flatMap(device -> facts.flows().fencing(node, device, node))
+        return facts.fencing().device(name).flatMap(device -> Flows.of(facts).fencing(node, device, node))
                 .map(flow -> flow.destinations().stream().map(Endpoint::name).toList()).orElse(List.of(name));
     }
 

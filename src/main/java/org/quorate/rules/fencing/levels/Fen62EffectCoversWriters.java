@@ -8,14 +8,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceAgent;
-import org.quorate.analysis.FenceDevice;
-import org.quorate.analysis.FencingMatrix;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.effect.FenceEffect;
-import org.quorate.analysis.effect.FenceEffects;
-import org.quorate.analysis.effect.SbdDiskMatch;
-import org.quorate.analysis.effect.WrittenVolume;
+import org.quorate.analysis.fencing.FenceAgent;
+import org.quorate.analysis.fencing.FenceDevice;
+import org.quorate.analysis.fencing.availability.FencingMatrix;
+import org.quorate.analysis.fencing.effect.FenceEffect;
+import org.quorate.analysis.fencing.effect.FenceEffects;
+import org.quorate.analysis.fencing.effect.SbdDiskMatch;
+import org.quorate.analysis.fencing.effect.WrittenVolume;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.finding.Severity;
 import org.quorate.finding.Trait;
 import org.quorate.rules.BuiltInRule;
@@ -52,7 +52,7 @@ final class Fen62EffectCoversWriters extends BuiltInRule {
         }
         List<Problem> problems = new ArrayList<>();
         Map<Shortfall, List<Node>> shortfalls = new LinkedHashMap<>();
-        for (FencingMatrix.ByDevice row : facts.fencingMatrix().byDevice().toList()) {
+        for (FencingMatrix.ByDevice row : FencingMatrix.of(facts).byDevice().toList()) {
             row.possible().stream().flatMap(way -> shortfall(facts, row.node(), way.devices()).stream()).findFirst()
                     .ifPresent(shortfall -> shortfalls.computeIfAbsent(shortfall, _ -> new ArrayList<>()).add(row.node()));
         }

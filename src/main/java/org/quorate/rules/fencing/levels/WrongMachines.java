@@ -5,15 +5,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceDevice;
-import org.quorate.analysis.FenceWiring;
-import org.quorate.analysis.FencingMatrix;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Remote;
-import org.quorate.analysis.Verdict;
-import org.quorate.analysis.effect.FenceEffect;
-import org.quorate.analysis.effect.FenceEffects;
-import org.quorate.analysis.effect.NodeMachines;
+import org.quorate.analysis.fencing.FenceDevice;
+import org.quorate.analysis.fencing.FenceWiring;
+import org.quorate.analysis.fencing.availability.FencingMatrix;
+import org.quorate.analysis.fencing.availability.Verdict;
+import org.quorate.analysis.fencing.effect.FenceEffect;
+import org.quorate.analysis.fencing.effect.FenceEffects;
+import org.quorate.analysis.interfaces.NodeMachines;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.nodes.Remote;
 import org.quorate.model.Machine;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Problem;
@@ -36,7 +36,7 @@ final class WrongMachines {
         this.facts = facts;
         machines = NodeMachines.of(facts);
         FenceEffects effects = FenceEffects.of(facts);
-        for (FencingMatrix.ByDevice row : facts.fencingMatrix().byDevice().toList()) {
+        for (FencingMatrix.ByDevice row : FencingMatrix.of(facts).byDevice().toList()) {
             List<FenceDevice> devices = row.possible().stream().flatMap(way -> way.devices().stream())
                     .flatMap(name -> facts.fencing().device(name).stream()).toList();
             for (FenceDevice device : devices) {
@@ -66,7 +66,7 @@ final class WrongMachines {
     }
 
     private Slip ofPlug(FenceDevice device, Node node, FenceEffect.Misses miss) {
-        FenceWiring wiring = facts.fencePaths().wiring();
+        FenceWiring wiring = facts.fenceWiring();
         Optional<Machine> stopped = wiring.stoppedMachine(device, node);
         // The right plug is a name of the same kind as the wrong one.
         Optional<String> plug =

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceAgent;
+import org.quorate.analysis.fencing.FenceAgent;
 import org.quorate.finding.Severity;
 import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.MissingData;

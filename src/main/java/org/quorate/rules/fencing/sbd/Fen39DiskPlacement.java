@@ -7,9 +7,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceAvailability;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Outage;
+import org.quorate.analysis.fencing.availability.FenceAvailability;
+import org.quorate.analysis.fencing.availability.FencePaths;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.FaultTree;
+import org.quorate.analysis.paths.Flows;
+import org.quorate.analysis.paths.Outage;
 import org.quorate.model.Primitive;
 import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.GoalImpact;
@@ -42,11 +45,11 @@ final class Fen39DiskPlacement extends BuiltInRule {
     }
 
     private static Stream<Problem> servedByCluster(Facts facts, List<String> disks) {
-        Outage healthy = facts.faultTree().outage(List.of());
-        FenceAvailability coldStart = facts.fenceAvailability().withPlacement(Map.of());
+        Outage healthy = FaultTree.of(facts).outage(List.of());
+        FenceAvailability coldStart = FenceAvailability.of(facts).withPlacement(Map.of());
         return facts.nodes().clusterNodes().stream()
-                .filter(node -> !coldStart.keepsUp(node, healthy) && facts.fenceAvailability().keepsUp(node, healthy)).limit(1)
-                .flatMap(node -> disks.stream().flatMap(disk -> facts.flows().sbd(node, disk).destinations().stream()))
+                .filter(node -> !coldStart.keepsUp(node, healthy) && FenceAvailability.of(facts).keepsUp(node, healthy)).limit(1)
+                .flatMap(node -> disks.stream().flatMap(disk -> Flows.of(facts).sbd(node, disk).destinations().stream()))
                 .flatMap(storage -> storage.resource().stream()).distinct()
                 .map(server -> Problem.of("An SBD disk is served by %s, which this cluster runs.".formatted(server.name()), server.id())
                         .withCase("loop").because("sbd needs its disks before Pacemaker starts, so a cold start fails."));
@@ -70,7 +73,7 @@ final class Fen39DiskPlacement extends BuiltInRule {
 
     private static Stream<Problem> hidden(Facts facts, String disk) {
         List<Node> blind = facts.nodes().clusterNodes().stream()
-                .filter(node -> facts.fencePaths().wiring().disksHiddenFrom(node).contains(disk)).toList();
+                .filter(node -> FencePaths.of(facts).disksHiddenFrom(node).contains(disk)).toList();
         return blind.isEmpty() ? Stream.empty() : Stream.of(Problem.of("SBD disk " + disk + " is not accessible from "
                 + blind.stream().map(Node::name).collect(Collectors.joining(", ")) + ".", blind.stream().map(Node::element).toList())
                 .because("A node that cannot read the disk never receives a fencing message through it."));

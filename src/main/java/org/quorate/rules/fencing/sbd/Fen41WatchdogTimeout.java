@@ -2,9 +2,9 @@ package org.quorate.rules.fencing.sbd;
 
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.quorate.analysis.Durations;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.SbdFacts;
+import org.quorate.analysis.fencing.SbdFacts;
+import org.quorate.analysis.values.Durations;
 import org.quorate.finding.Severity;
 import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.FixExemption;

@@ -3,7 +3,8 @@ package org.quorate.rules.fencing.sbd;
 import java.util.List;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.fencing.availability.FencingMatrix;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.model.ElementId;
 import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.GoalImpact;
@@ -22,7 +23,7 @@ final class Fen42WatchdogWithTwoNodes extends BuiltInRule {
         if (nodes.size() != 2 || facts.topology().quorumDevice().isPresent() || facts.votes().tieBreaker()) {
             return Stream.empty();
         }
-        return facts.fencingMatrix().byDevice().noneMatch(row -> row.node().isClusterNode() && row.isByWatchdogOnly())
+        return FencingMatrix.of(facts).byDevice().noneMatch(row -> row.node().isClusterNode() && row.isByWatchdogOnly())
                 ? besideDevices(facts, nodes)
                 : Stream.of(byWatchdogs(facts, nodes).withCase(facts.sbd().trustsTheLastOfTwo() ? "old-sbd" : "watchdogs-only")
                         .because(facts.sbd().trustsTheLastOfTwo()

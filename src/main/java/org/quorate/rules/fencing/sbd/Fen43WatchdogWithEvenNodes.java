@@ -3,6 +3,7 @@ package org.quorate.rules.fencing.sbd;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.fencing.availability.FencingMatrix;
 import org.quorate.finding.Trait;
 import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.GoalImpact;
@@ -27,7 +28,8 @@ final class Fen43WatchdogWithEvenNodes extends BuiltInRule implements Requiremen
     public Stream<Problem> check(Facts facts, Requirements required) {
         int nodes = facts.nodes().clusterNodes().size();
         return nodes <= 2 || nodes % 2 != 0 || facts.topology().quorumDevice().isPresent() || facts.votes().tieBreaker()
-                || facts.fencingMatrix().byDevice().noneMatch(row -> row.node().isClusterNode() && row.isByWatchdogOnly()) ? Stream.empty()
+                || FencingMatrix.of(facts).byDevice().noneMatch(row -> row.node().isClusterNode() && row.isByWatchdogOnly())
+                ? Stream.empty()
                 : Stream.of(TieBreaker.problem(nodes + " cluster nodes rely on diskless SBD, but have no quorum device or tie breaker.",
                         "After an even split, neither partition has quorum and every node resets itself.", facts, required));
     }

@@ -2,9 +2,9 @@ package org.quorate.rules.fencing.sbd;
 
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.quorate.analysis.Durations;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.values.Durations;
 import org.quorate.finding.Severity;
 import org.quorate.model.Host;
 import org.quorate.model.Sbd;

@@ -3,10 +3,10 @@ package org.quorate.rules.fencing.sbd;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FencingMatrix;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.RemoteWatchdogs;
-import org.quorate.analysis.Verdict.Cause;
+import org.quorate.analysis.fencing.availability.FencingMatrix;
+import org.quorate.analysis.fencing.availability.RemoteWatchdogs;
+import org.quorate.analysis.fencing.availability.Verdict.Cause;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.finding.Severity;
 import org.quorate.model.Host;
 import org.quorate.rules.BuiltInRule;
@@ -21,7 +21,7 @@ final class Fen46SbdOnRemotes extends BuiltInRule {
     @Override
     public Stream<Problem> check(Facts facts) {
         Set<Node> watched = Set.copyOf(RemoteWatchdogs.of(facts));
-        return facts.fencingMatrix().byDevice()
+        return FencingMatrix.of(facts).byDevice()
                 .filter(row -> hasOnlySbd(row) || watched.contains(row.node()) && !hasWatchdog(facts, row.node()))
                 .map(row -> hasWatchdog(facts, row.node()) ? unfinished(row) : problem(facts, row));
     }

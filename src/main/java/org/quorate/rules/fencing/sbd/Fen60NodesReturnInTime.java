@@ -2,9 +2,10 @@ package org.quorate.rules.fencing.sbd;
 
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.quorate.analysis.Durations;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.SbdFacts;
+import org.quorate.analysis.fencing.SbdFacts;
+import org.quorate.analysis.fencing.availability.FenceDelays;
+import org.quorate.analysis.values.Durations;
 import org.quorate.fencing.SbdDefaults;
 import org.quorate.finding.Severity;
 import org.quorate.model.Sbd;
@@ -43,7 +44,7 @@ final class Fen60NodesReturnInTime extends BuiltInRule {
         String said = sbd.options().containsKey(DELAY) || facts.topology().cluster().validateWith().isEmpty()
                 ? " and %s is %s, so".formatted(DELAY, written) : ". Unless %s is set,".formatted(DELAY);
         return waited.flatMap(wait -> {
-            long fenced = facts.totem().detection() + facts.fenceDelays().longest() + wait;
+            long fenced = facts.totem().detection() + FenceDelays.of(facts).longest() + wait;
             long delay = known.startDelay();
             return fenced - delay <= (mayBeVirtual ? SbdSetup.VIRTUAL_BOOT : BOOT) ? Optional.empty() : Optional.of(Problem
                     .of("SBD fencing takes %s%s a node that boots in less than %s rejoins before fencing completes."

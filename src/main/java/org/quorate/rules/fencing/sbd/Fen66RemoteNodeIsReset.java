@@ -7,10 +7,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FailureDomain;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Outage;
-import org.quorate.analysis.RemoteWatchdogs;
+import org.quorate.analysis.domains.FailureDomain;
+import org.quorate.analysis.domains.FailureDomains;
+import org.quorate.analysis.fencing.SbdFacts;
+import org.quorate.analysis.fencing.availability.FenceAvailability;
+import org.quorate.analysis.fencing.availability.RemoteWatchdogs;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.FaultTree;
+import org.quorate.analysis.paths.Links;
+import org.quorate.analysis.paths.Outage;
 import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.GoalImpact;
 import org.quorate.rules.OutageRule;
@@ -32,7 +37,7 @@ final class Fen66RemoteNodeIsReset extends BuiltInRule implements OutageRule {
     public Stream<Problem> check(Facts facts) {
         List<Node> withoutDevice = new ArrayList<>();
         Set<Node> withDevice = new HashSet<>();
-        Outage healthy = facts.faultTree().outage(List.of());
+        Outage healthy = FaultTree.of(facts).outage(List.of());
         for (Node node : RemoteWatchdogs.of(facts)) {
             if (isLeftRunning(facts, node, facts.nodes().clusterNodes(), healthy)) {
                 withoutDevice.add(node);
@@ -43,7 +48,7 @@ final class Fen66RemoteNodeIsReset extends BuiltInRule implements OutageRule {
         List<Problem> problems = new ArrayList<>();
         Problem.byCause(withoutDevice, Node::kind, nodes -> noDevice(facts, nodes)).forEach(problems::add);
         if (!withDevice.isEmpty()) {
-            facts.failureDomains().withSiteLinks().forEach(domain -> afterFailure(facts, domain, withDevice).ifPresent(problems::add));
+            FailureDomains.of(facts).withSiteLinks().forEach(domain -> afterFailure(facts, domain, withDevice).ifPresent(problems::add));
         }
         return problems.stream();
     }
@@ -56,17 +61,17 @@ final class Fen66RemoteNodeIsReset extends BuiltInRule implements OutageRule {
     }
 
     private static String consequence(Facts facts) {
-        return facts.version().isAtLeast(RemoteWatchdogs.BLIND_SINCE) ? CONSEQUENCE
-                : "%s Assumed Pacemaker %s or later.".formatted(CONSEQUENCE, RemoteWatchdogs.BLIND_SINCE);
+        return facts.version().isAtLeast(SbdFacts.BLIND_SINCE) ? CONSEQUENCE
+                : "%s Assumed Pacemaker %s or later.".formatted(CONSEQUENCE, SbdFacts.BLIND_SINCE);
     }
 
     private static boolean isLeftRunning(Facts facts, Node node, List<Node> executors, Outage outage) {
         return !executors.isEmpty()
-                && RemoteWatchdogs.leavesRunning(facts, node, facts.fenceAvailability().outlook(node, executors, outage).devices());
+                && RemoteWatchdogs.leavesRunning(facts, node, FenceAvailability.of(facts).outlook(node, executors, outage).devices());
     }
 
     private static Optional<Problem> afterFailure(Facts facts, FailureDomain domain, Set<Node> remotes) {
-        Outage outage = facts.failureDomains().outage(domain);
+        Outage outage = FailureDomains.of(facts).outage(domain);
         List<Node> atRisk = RemotesAtRisk.after(facts, outage).stream().filter(outage::works).filter(remotes::contains).toList();
         if (atRisk.stream().noneMatch(node -> mayLoseDevices(facts, node, outage))) {
             return Optional.empty();
@@ -89,7 +94,7 @@ final class Fen66RemoteNodeIsReset extends BuiltInRule implements OutageRule {
 
     /// Saves placing all resources if every partition reaches a fence device.
     private static boolean mayLoseDevices(Facts facts, Node node, Outage outage) {
-        return facts.links().partitions(outage, facts.votes()).stream()
+        return Links.of(facts).partitions(outage, facts.votes()).stream()
                 .anyMatch(partition -> isLeftRunning(facts, node, List.copyOf(partition), outage));
     }
 }

@@ -3,8 +3,9 @@ package org.quorate.rules.fencing.sbd;
 import java.util.List;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.RemoteWatchdogs;
+import org.quorate.analysis.fencing.SbdFacts;
+import org.quorate.analysis.fencing.availability.RemoteWatchdogs;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
@@ -19,7 +20,7 @@ final class Fen67RemoteNodeOutlastsFailover extends BuiltInRule {
     /// For a version that can be a later one, FEN-66 and the predictions name the assumption.
     @Override
     public Stream<Problem> check(Facts facts) {
-        if (!facts.version().isBefore(RemoteWatchdogs.BLIND_SINCE)) {
+        if (!facts.version().isBefore(SbdFacts.BLIND_SINCE)) {
             return Stream.empty();
         }
         List<Node> remotes =

@@ -5,14 +5,18 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.quorate.analysis.Addresses;
-import org.quorate.analysis.Endpoint;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FailureDomain;
-import org.quorate.analysis.Flow;
-import org.quorate.analysis.MachineRole;
-import org.quorate.analysis.NetworkPath;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.addresses.Addresses;
+import org.quorate.analysis.domains.FailureDomain;
+import org.quorate.analysis.domains.FailureDomains;
+import org.quorate.analysis.nodes.MachineRole;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.Endpoint;
+import org.quorate.analysis.paths.Endpoints;
+import org.quorate.analysis.paths.FaultTree;
+import org.quorate.analysis.paths.Flow;
+import org.quorate.analysis.paths.NetworkPath;
+import org.quorate.analysis.paths.Routes;
 import org.quorate.finding.Severity;
 import org.quorate.finding.Trait;
 import org.quorate.model.ClusterNode;
@@ -38,14 +42,14 @@ final class Quo20PlaceOfArbiter extends BuiltInRule {
     @Override
     public Coverage coverage(Facts facts) {
         // a qnetd host that is drawn as the machine of a cluster node fails with that node
-        return facts.topology().quorumDevice().flatMap(facts.endpoints()::place).flatMap(facts.nodes()::on).filter(Node::isClusterNode)
+        return facts.topology().quorumDevice().flatMap(Endpoints.of(facts)::place).flatMap(facts.nodes()::on).filter(Node::isClusterNode)
                 .isPresent() ? Coverage.QUORUM : super.coverage(facts);
     }
 
     @Override
     public Optional<String> missing(Facts facts) {
         return facts.topology().quorumDevice()
-                .filter(device -> facts.endpoints().place(device).isEmpty() && onClusterNode(facts, device).isEmpty())
+                .filter(device -> Endpoints.of(facts).place(device).isEmpty() && onClusterNode(facts, device).isEmpty())
                 .map(device -> "The design does not specify the location of the qnetd host of %s.".formatted(device.name()));
     }
 
@@ -57,8 +61,8 @@ final class Quo20PlaceOfArbiter extends BuiltInRule {
 
     private static Stream<Problem> inCluster(Facts facts, QuorumDevice device) {
         Optional<String> member = onClusterNode(facts, device)
-                .or(() -> facts.endpoints().places(device).flatMap(id -> facts.nodes().on(id).stream()).map(Node::name).findFirst());
-        Optional<String> managed = facts.endpoints().places(device)
+                .or(() -> Endpoints.of(facts).places(device).flatMap(id -> facts.nodes().on(id).stream()).map(Node::name).findFirst());
+        Optional<String> managed = Endpoints.of(facts).places(device)
                 .filter(place -> facts.nodes().role(place).isManaged() || facts.topology().find(place, Primitive.class).isPresent())
                 .findFirst().flatMap(facts.topology()::find).map(Element::name);
         return member.or(() -> managed).stream()
@@ -70,7 +74,7 @@ final class Quo20PlaceOfArbiter extends BuiltInRule {
 
     /// If the address of qnetd belongs to a machine outside the cluster, only the place is wrong.
     private static Optional<Edit> placeOfAddress(Facts facts, QuorumDevice device) {
-        return facts.topology().find(facts.endpoints().place(device), Machine.class)
+        return facts.topology().find(Endpoints.of(facts).place(device), Machine.class)
                 .filter(owner -> facts.nodes().role(owner.id()) == MachineRole.OUTSIDE)
                 .filter(owner -> device.place().filter(place -> !place.equals(owner.id())).isPresent())
                 .map(owner -> Edit.of("Set the place of %s to %s, which has its address".formatted(device.name(), owner.name()),
@@ -93,10 +97,11 @@ final class Quo20PlaceOfArbiter extends BuiltInRule {
     }
 
     private static boolean allNodesReach(Facts facts, String address, Predicate<NetworkPath> isWanted) {
-        List<Endpoint> qnetd = List.of(facts.endpoints().at(address));
+        List<Endpoint> qnetd = List.of(Endpoints.of(facts).at(address));
         return facts.nodes().clusterNodes().stream()
-                .map(node -> facts.routes().of(new Flow(Flow.Purpose.QUORUM_DEVICE, address, facts.endpoints().of(node), qnetd, List.of())))
-                .allMatch(route -> route.isOpen(facts.faultTree().outage(List.of())) && route.paths().stream().anyMatch(isWanted));
+                .map(node -> Routes.of(facts)
+                .of(new Flow(Flow.Purpose.QUORUM_DEVICE, address, Endpoints.of(facts).of(node), qnetd, List.of())))
+                .allMatch(route -> route.isOpen(FaultTree.of(facts).outage(List.of())) && route.paths().stream().anyMatch(isWanted));
     }
 
     private static boolean needsNoRouter(NetworkPath path) {
@@ -119,7 +124,7 @@ final class Quo20PlaceOfArbiter extends BuiltInRule {
     }
 
     private static Stream<Problem> shared(Facts facts, QuorumDevice device) {
-        return facts.failureDomains().around(device.id()).reversed().stream()
+        return FailureDomains.of(facts).around(device.id()).reversed().stream()
                 .filter(domain -> domain.kind() != FailureDomain.Kind.SITE)
                 .flatMap(domain -> voters(facts, domain)
                         .map(voter -> Problem.of("The qnetd host of quorum device %s shares %s with cluster node %s."

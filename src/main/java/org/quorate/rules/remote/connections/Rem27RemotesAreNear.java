@@ -8,9 +8,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Remote;
-import org.quorate.analysis.SiteCrossing;
+import org.quorate.analysis.cabling.SiteCrossing;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.nodes.Remote;
+import org.quorate.analysis.paths.Endpoints;
+import org.quorate.analysis.paths.Flows;
 import org.quorate.model.ElementId;
 import org.quorate.model.SiteLink;
 import org.quorate.rules.BuiltInRule;
@@ -31,7 +33,7 @@ final class Rem27RemotesAreNear extends BuiltInRule {
             return Stream.empty();
         }
         Map<Optional<ElementId>, Node> bySite = new LinkedHashMap<>();
-        facts.nodes().clusterNodes().forEach(node -> bySite.putIfAbsent(facts.endpoints().of(node).site(), node));
+        facts.nodes().clusterNodes().forEach(node -> bySite.putIfAbsent(Endpoints.of(facts).of(node).site(), node));
         return facts.remotes().stream().filter(remote -> remote.node().kind() == Node.Kind.REMOTE)
                 .flatMap(remote -> problems(facts, remote, bySite.values()));
     }
@@ -39,7 +41,7 @@ final class Rem27RemotesAreNear extends BuiltInRule {
     /// Reports the slow crossings from the nearest site, if every site has one.
     private static Stream<Problem> problems(Facts facts, Remote remote, Collection<Node> holders) {
         List<SiteCrossing> slow = holders.stream()
-                .map(holder -> SiteCrossing.of(facts, facts.flows().remoteConnection(holder, remote))
+                .map(holder -> SiteCrossing.of(facts, Flows.of(facts).remoteConnection(holder, remote))
                         .filter(crossing -> crossing.roundTrip() > FAR).toList())
                 .min(Comparator.comparingDouble(each -> each.isEmpty() ? 0 : each.getFirst().roundTrip())).orElse(List.of());
         return slow.stream()

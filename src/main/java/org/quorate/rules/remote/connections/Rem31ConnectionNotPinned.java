@@ -2,7 +2,7 @@ package org.quorate.rules.remote.connections;
 
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Remote;
+import org.quorate.analysis.nodes.Remote;
 import org.quorate.model.Primitive;
 import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;

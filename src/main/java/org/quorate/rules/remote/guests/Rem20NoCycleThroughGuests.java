@@ -3,7 +3,7 @@ package org.quorate.rules.remote.guests;
 import java.util.List;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.StartOrder;
+import org.quorate.analysis.constraints.StartOrder;
 import org.quorate.model.OrderConstraint;
 import org.quorate.model.Resource;
 import org.quorate.rules.BuiltInRule;

@@ -3,7 +3,7 @@ package org.quorate.rules.remote.guests;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Remote;
+import org.quorate.analysis.nodes.Remote;
 import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
 

@@ -2,7 +2,7 @@ package org.quorate.rules.remote.names;
 
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.FixExemption;
 import org.quorate.rules.GoalImpact;

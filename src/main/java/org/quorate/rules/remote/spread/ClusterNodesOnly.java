@@ -2,7 +2,7 @@ package org.quorate.rules.remote.spread;
 
 import java.util.List;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.model.Resource;
 import org.quorate.model.VirtualMachine;
 import org.quorate.model.edit.Edit;

@@ -2,7 +2,7 @@ package org.quorate.rules.remote.spread;
 
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.model.Primitive;
 import org.quorate.model.VirtualMachine;
 import org.quorate.rules.BuiltInRule;

@@ -3,7 +3,7 @@ package org.quorate.rules.remote.spread;
 import java.util.List;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.model.LocationConstraint;
 import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;

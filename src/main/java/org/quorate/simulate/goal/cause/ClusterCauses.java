@@ -8,11 +8,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceFailure;
-import org.quorate.analysis.Flow;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Outage;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.fencing.availability.FenceFailure;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.Endpoints;
+import org.quorate.analysis.paths.Flow;
+import org.quorate.analysis.paths.Outage;
 import org.quorate.model.Element;
 import org.quorate.model.QuorumDevice;
 import org.quorate.model.Resource;
@@ -93,7 +94,7 @@ final class ClusterCauses {
 
     /// Explains why a quorum device is down although its `place` works.
     private String addressOwner(QuorumDevice device) {
-        return device.place().filter(outage::works).flatMap(_ -> facts.endpoints().place(device)).filter(owner -> !outage.works(owner))
+        return device.place().filter(outage::works).flatMap(_ -> Endpoints.of(facts).place(device)).filter(owner -> !outage.works(owner))
                 .flatMap(facts.topology()::find).map(owner -> ", whose address belongs to " + owner.name()).orElse("");
     }
 

@@ -6,7 +6,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.paths.FaultTree;
 import org.quorate.simulate.goal.GoalFailure;
 import org.quorate.simulate.whatif.event.Event;
 
@@ -46,7 +47,7 @@ final class RootFailures {
             boolean isLasting = failure.events().stream().allMatch(Event.Fail.class::isInstance);
             BitSet parts = new BitSet();
             if (isLasting) {
-                parts.or(facts.faultTree().outage(failure.parts()).numbers());
+                parts.or(FaultTree.of(facts).outage(failure.parts()).numbers());
             }
             return parts;
         });

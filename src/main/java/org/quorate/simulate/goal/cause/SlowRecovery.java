@@ -7,9 +7,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceAgent;
-import org.quorate.analysis.FenceDevice;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.fencing.FenceAgent;
+import org.quorate.analysis.fencing.FenceDevice;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.Flows;
 import org.quorate.analysis.storage.UnknownData;
 import org.quorate.model.Element;
 import org.quorate.model.Primitive;
@@ -57,7 +58,7 @@ record SlowRecovery(Facts facts, Outcome outcome, ChainBuilder chain) {
                     && facts.nodes().find(guest).filter(node -> node.kind() == Node.Kind.GUEST).isPresent()
                     && facts.resources().find(fate.resource()).orElse(null) instanceof Primitive member
                     && facts.resources().isIn(member.name(), service) && UnknownData.canMove(facts, member)) {
-                return facts.flows().places(member).stream().filter(this::keepsRunning).findFirst()
+                return Flows.of(facts).places(member).stream().filter(this::keepsRunning).findFirst()
                         .map(other -> "keeps %s on the restarting guest node %s, although %s is running".formatted(service.name(), guest,
                                 other.name()));
             }

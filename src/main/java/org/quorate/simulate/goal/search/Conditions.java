@@ -11,11 +11,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Flow;
-import org.quorate.analysis.OperationTimes;
-import org.quorate.analysis.Outage;
-import org.quorate.analysis.Part;
-import org.quorate.analysis.SlowOperations;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.operations.OperationTimes;
+import org.quorate.analysis.operations.SlowOperations;
+import org.quorate.analysis.paths.Endpoints;
+import org.quorate.analysis.paths.Flow;
+import org.quorate.analysis.paths.Outage;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.FailureKind;
@@ -84,7 +85,7 @@ public record Conditions(Facts facts) {
         List<SiteLink> links =
                 facts.topology().all(SiteLink.class).filter(link -> link.from().equals(site) || link.to().equals(site)).toList();
         return !links.isEmpty() && links.stream().noneMatch(link -> outage.works(link.id())) && facts.nodes().all().stream()
-                .noneMatch(node -> facts.endpoints().of(node).site().equals(Optional.of(site)));
+                .noneMatch(node -> Endpoints.of(facts).of(node).site().equals(Optional.of(site)));
     }
 
     private List<String> names(List<ElementId> ids) {

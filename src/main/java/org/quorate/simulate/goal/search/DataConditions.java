@@ -3,7 +3,7 @@ package org.quorate.simulate.goal.search;
 import java.util.List;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.ReplicaSet;
+import org.quorate.analysis.replicas.ReplicaSet;
 import org.quorate.model.FailureKind;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.goal.Assumption;

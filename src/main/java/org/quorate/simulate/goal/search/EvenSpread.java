@@ -6,9 +6,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.quorate.analysis.Capacity;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.capacity.Capacity;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.model.Bundle;
 import org.quorate.model.FailureKind;
 import org.quorate.model.Primitive;
@@ -33,7 +33,7 @@ final class EvenSpread {
     EvenSpread(SearchContext context) {
         this.context = context;
         facts = context.whatIf().facts();
-        vms = facts.capacity().vms().toList();
+        vms = Capacity.of(facts).vms().toList();
         nodes = facts.nodes().clusterNodes().stream().filter(node -> vms.stream().anyMatch(vm -> canTake(node, vm))).toList();
         placement = context.whatIf().running().placement();
         guests = vms.stream().filter(vm -> vm.guestNode().isPresent()).count();
@@ -53,7 +53,7 @@ final class EvenSpread {
     }
 
     private boolean isByNumber() {
-        boolean isInOrder = !facts.capacity().isHeeded() && (guests == 0 || guests == vms.size())
+        boolean isInOrder = !Capacity.of(facts).isHeeded() && (guests == 0 || guests == vms.size())
                 && vms.stream().map(Capacity::priority).distinct().count() == 1;
         Set<String> colocated = facts.colocations().all().stream().flatMap(each -> List.of(each.resource(), each.with()).stream())
                 .collect(Collectors.toSet());
@@ -107,8 +107,8 @@ final class EvenSpread {
     /// One more VM can have moved to the node. Without it, the host thus keeps some memory for itself.
     private boolean holds(Node node, int count) {
         Map<String, Integer> largest = new HashMap<>();
-        vms.forEach(vm -> facts.capacity().demand(vm).forEach((name, amount) -> largest.merge(name, amount, Math::max)));
-        Map<String, Integer> offer = facts.capacity().offer(node);
+        vms.forEach(vm -> Capacity.of(facts).demand(vm).forEach((name, amount) -> largest.merge(name, amount, Math::max)));
+        Map<String, Integer> offer = Capacity.of(facts).offer(node);
         return largest.entrySet().stream().allMatch(each -> (count + 1L) * each.getValue() <= offer.getOrDefault(each.getKey(), 0));
     }
 }

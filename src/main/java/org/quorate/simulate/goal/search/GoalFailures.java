@@ -9,9 +9,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Outage;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.Endpoints;
+import org.quorate.analysis.paths.FaultTree;
+import org.quorate.analysis.paths.Outage;
 import org.quorate.model.FailureKind;
 import org.quorate.model.Topology;
 import org.quorate.simulate.goal.GoalFailure;
@@ -59,7 +61,7 @@ final class GoalFailures {
             return failure;
         }
         Set<Part> parts = new LinkedHashSet<>(failure.parts());
-        Outage outage = facts.faultTree().outage(parts);
+        Outage outage = FaultTree.of(facts).outage(parts);
         // The cluster nodes in the VMs of a hypervisor are fenced, and stay down unless they return too.
         facts.nodes().clusterNodes().stream().filter(node -> !outage.works(node)).forEach(node -> parts.add(NodeLosses.part(facts, node)));
         Map<Event, String> returns = new LinkedHashMap<>();
@@ -86,7 +88,7 @@ final class GoalFailures {
             return false;
         }
         if (kind == FailureKind.CRASH && events.getFirst() instanceof Event.Crash crash) {
-            return crash.at().isPresent() || facts.endpoints().isManagedVm(crash.part())
+            return crash.at().isPresent() || Endpoints.of(facts).isManagedVm(crash.part())
                     || of(kind, whatIf.running()).stream().anyMatch(each -> each.events().equals(events));
         }
         return of(kind, whatIf.running()).stream().flatMap(each -> each.events().stream()).toList().containsAll(events);

@@ -13,10 +13,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Lazy;
-import org.quorate.analysis.LongWork;
-import org.quorate.analysis.Part;
-import org.quorate.analysis.SlowOperations;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.operations.SlowOperations;
+import org.quorate.analysis.unknown.Gap;
+import org.quorate.analysis.work.Lazy;
+import org.quorate.analysis.work.LongWork;
 import org.quorate.model.Design;
 import org.quorate.model.FailureKind;
 import org.quorate.model.Scenario;
@@ -240,7 +241,7 @@ public final class GoalSearch {
     private List<Assumption> assumptions(List<GoalColumn> columns) {
         SweepAssumptions outside = SweepAssumptions.of(facts);
         Stream<String> sentences =
-                Stream.of(facts.gaps().stream().map(gap -> gap.text() + "."), outside.quorum().stream(), outside.fencing().stream(),
+                Stream.of(Gap.of(facts).stream().map(gap -> gap.text() + "."), outside.quorum().stream(), outside.fencing().stream(),
                         outside.storage().stream(), cabling(columns),
                         PredictionCaveats.ofLateVote(facts).map(gap -> gap.text() + ".").stream(),
                         columns.stream().flatMap(GoalSearch::restarts))

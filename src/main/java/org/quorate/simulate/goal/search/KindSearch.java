@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.quorate.analysis.Lazy;
+import org.quorate.analysis.work.Lazy;
 import org.quorate.model.FailureKind;
 import org.quorate.simulate.goal.GoalFailure;
 import org.quorate.simulate.goal.GoalService;

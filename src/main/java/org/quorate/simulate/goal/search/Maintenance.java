@@ -4,8 +4,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.impact.Services;
 

@@ -5,11 +5,12 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Flow;
-import org.quorate.analysis.Lazy;
-import org.quorate.analysis.Outage;
-import org.quorate.analysis.Route;
+import org.quorate.analysis.paths.Flow;
+import org.quorate.analysis.paths.Outage;
+import org.quorate.analysis.paths.Route;
+import org.quorate.analysis.paths.Routes;
 import org.quorate.analysis.storage.Mirrors;
+import org.quorate.analysis.work.Lazy;
 import org.quorate.model.Element;
 import org.quorate.model.FailureKind;
 import org.quorate.model.Primitive;
@@ -85,7 +86,7 @@ record MirrorConditions(SearchContext context, FailureKind kind) {
 
     private List<Route> routesToEachCopy(Flow flow) {
         return flow.destinations().stream()
-                .map(copy -> facts().routes().of(new Flow(flow.purpose(), flow.subject(), flow.source(), List.of(copy), flow.ports())))
+                .map(copy -> Routes.of(facts()).of(new Flow(flow.purpose(), flow.subject(), flow.source(), List.of(copy), flow.ports())))
                 .toList();
     }
 

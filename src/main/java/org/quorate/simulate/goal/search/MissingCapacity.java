@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.quorate.analysis.Capacity;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.capacity.Capacity;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 import org.quorate.simulate.schedule.Assignment;
@@ -35,7 +35,7 @@ public record MissingCapacity(Primitive resource, Node node, Map<String, Integer
     }
 
     public static Optional<MissingCapacity> on(Facts facts, List<Node> nodes) {
-        Capacity capacity = facts.capacity();
+        Capacity capacity = Capacity.of(facts);
         List<Primitive> homeless = capacity.homeless(nodes, facts.locations()::allows).stream()
                 .filter(each -> nodes.stream().anyMatch(node -> facts.locations().allows(each, node))).toList();
         if (homeless.isEmpty()) {
@@ -56,7 +56,7 @@ public record MissingCapacity(Primitive resource, Node node, Map<String, Integer
     ///
     /// @param placement the node of each running resource
     static List<MissingCapacity> in(Facts facts, Map<String, String> placement) {
-        Capacity capacity = facts.capacity();
+        Capacity capacity = Capacity.of(facts);
         List<MissingCapacity> missing = new ArrayList<>();
         for (Node node : facts.nodes().clusterNodes()) {
             List<Primitive> vms = capacity.vms().filter(vm -> node.name().equals(placement.get(vm.name()))).toList();
@@ -71,7 +71,7 @@ public record MissingCapacity(Primitive resource, Node node, Map<String, Integer
     /// Returns an entry without amounts for each VM on a node whose VMs take exactly the memory of its host. Utilization attributes
     /// already allow for the host's own needs.
     static List<MissingCapacity> forHosts(Facts facts, Map<String, String> placement) {
-        Capacity capacity = facts.capacity();
+        Capacity capacity = Capacity.of(facts);
         List<MissingCapacity> missing = new ArrayList<>();
         for (Node node : capacity.isByUtilization() ? List.<Node>of() : facts.nodes().clusterNodes()) {
             List<Primitive> vms = capacity.vms().filter(vm -> node.name().equals(placement.get(vm.name()))).toList();
@@ -124,7 +124,7 @@ public record MissingCapacity(Primitive resource, Node node, Map<String, Integer
     /// Names another resource instead, if it lacks the same on this node. Which of several equal resources is left over is arbitrary.
     public MissingCapacity preferring(Resource other, Facts facts) {
         return other instanceof Primitive equal && facts.locations().allows(equal, node)
-                && facts.capacity().demand(equal).equals(facts.capacity().demand(resource))
+                && Capacity.of(facts).demand(equal).equals(Capacity.of(facts).demand(resource))
                         ? new MissingCapacity(equal, node, amounts, isMemory, others) : this;
     }
 

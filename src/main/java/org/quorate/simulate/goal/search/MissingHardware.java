@@ -2,7 +2,7 @@ package org.quorate.simulate.goal.search;
 
 import java.util.Optional;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Gap;
+import org.quorate.analysis.unknown.Gap;
 import org.quorate.model.Element;
 import org.quorate.model.FailureKind;
 import org.quorate.model.Pdu;
@@ -39,7 +39,7 @@ final class MissingHardware {
             case RACK -> none(Rack.class, "racks");
             case SITE -> none(Site.class, "sites");
         };
-        return own.or(() -> facts.gaps().stream().filter(gap -> kind != FailureKind.CRASH && gap.option().equals(Gap.FENCE_DEVICES))
+        return own.or(() -> Gap.of(facts).stream().filter(gap -> kind != FailureKind.CRASH && gap.option().equals(Gap.FENCE_DEVICES))
                 .findFirst().map(_ -> new GoalGap("no fence devices", "The fence devices are unknown. Add them to the design.")));
     }
 

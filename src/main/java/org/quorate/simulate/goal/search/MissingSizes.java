@@ -3,9 +3,9 @@ package org.quorate.simulate.goal.search;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.quorate.analysis.Capacity;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.capacity.Capacity;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Primitive;
@@ -21,7 +21,7 @@ public final class MissingSizes {
 
     private MissingSizes(Facts facts) {
         this.facts = facts;
-        capacity = facts.capacity();
+        capacity = Capacity.of(facts);
         List<Node> nodes = facts.nodes().clusterNodes();
         vms = capacity.vms().filter(vm -> nodes.stream().anyMatch(node -> facts.locations().allows(vm, node))).toList();
         hosts = nodes.stream().filter(node -> vms.stream().anyMatch(vm -> facts.locations().allows(vm, node))).toList();

@@ -10,10 +10,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Lazy;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Outage;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.capacity.Capacity;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.FaultTree;
+import org.quorate.analysis.paths.Outage;
+import org.quorate.analysis.work.Lazy;
 import org.quorate.model.ElementId;
 import org.quorate.model.FailureKind;
 import org.quorate.model.Primitive;
@@ -49,14 +51,14 @@ public final class Overloads {
 
     private Overloads(Facts facts) {
         this.facts = facts;
-        isPossible = !(facts.capacity().isHeeded() && facts.capacity().isByUtilization())
-                && (facts.capacity().isKnown() || MissingSizes.of(facts).canProveShortage());
+        isPossible = !(Capacity.of(facts).isHeeded() && Capacity.of(facts).isByUtilization())
+                && (Capacity.of(facts).isKnown() || MissingSizes.of(facts).canProveShortage());
         mayChooseFullNode = isPossible && facts.nodes().clusterNodes().stream().anyMatch(this::isEligibleForTooMuch);
     }
 
     private boolean isEligibleForTooMuch(Node node) {
-        List<Primitive> allowed = facts.capacity().vms().filter(vm -> facts.locations().allows(vm, node)).toList();
-        return !facts.capacity().offer(node).isEmpty() && MissingCapacity.fill(facts.capacity(), allowed, node);
+        List<Primitive> allowed = Capacity.of(facts).vms().filter(vm -> facts.locations().allows(vm, node)).toList();
+        return !Capacity.of(facts).offer(node).isEmpty() && MissingCapacity.fill(Capacity.of(facts), allowed, node);
     }
 
     public static Overloads of(Facts facts) {
@@ -103,7 +105,7 @@ public final class Overloads {
     }
 
     private boolean mayNeedVm(Resource service) {
-        return facts.resources().primitives(service).anyMatch(each -> facts.capacity().vms().anyMatch(each::equals))
+        return facts.resources().primitives(service).anyMatch(each -> Capacity.of(facts).vms().anyMatch(each::equals))
                 || facts.locations().allowed(service).stream().anyMatch(node -> node.kind() == Node.Kind.GUEST);
     }
 
@@ -219,12 +221,12 @@ public final class Overloads {
                 failed.add(node);
             }
         }
-        Outage outage = facts.faultTree().outage(failed);
+        Outage outage = FaultTree.of(facts).outage(failed);
         return facts.nodes().clusterNodes().stream().filter(outage::works).toList();
     }
 
     private Set<ElementId> withoutRoom(List<Node> nodes) {
-        return facts.capacity().withoutRoom(nodes, facts.locations()::allows).stream().map(Primitive::id).collect(Collectors.toSet());
+        return Capacity.of(facts).withoutRoom(nodes, facts.locations()::allows).stream().map(Primitive::id).collect(Collectors.toSet());
     }
 
     /// A service also needs the VM of a guest node if all its eligible nodes are such guest nodes.

@@ -12,16 +12,19 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.quorate.analysis.Attachment;
-import org.quorate.analysis.Endpoint;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceDevice;
-import org.quorate.analysis.Flow;
-import org.quorate.analysis.Lazy;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Part;
-import org.quorate.analysis.PortSwitches;
-import org.quorate.analysis.UncabledQnetd;
+import org.quorate.analysis.cabling.UncabledQnetd;
+import org.quorate.analysis.fencing.FenceDevice;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.hardware.PortSwitches;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.Attachment;
+import org.quorate.analysis.paths.Endpoint;
+import org.quorate.analysis.paths.Endpoints;
+import org.quorate.analysis.paths.Flow;
+import org.quorate.analysis.paths.Flows;
+import org.quorate.analysis.paths.Links;
+import org.quorate.analysis.work.Lazy;
 import org.quorate.model.DirectCable;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
@@ -128,7 +131,7 @@ final class PossibleCables {
         long neighbours = links.stream().map(link -> link.from().equals(site.id()) ? link.to() : link.from()).distinct().count();
         if (neighbours > 1) {
             List<ElementId> own = switches.stream().map(Element::id)
-                    .filter(id -> facts.endpoints().of(Part.of(id)).site().equals(Optional.of(site.id()))).toList();
+                    .filter(id -> Endpoints.of(facts).of(Part.of(id)).site().equals(Optional.of(site.id()))).toList();
             all.add(new PossibleDependency(MissingFact.UPLINKS, Part.of(site.id()), "the route through " + site.name(), own,
                     links.stream().map(link -> Part.of(link.id())).toList(), own));
         }
@@ -148,7 +151,7 @@ final class PossibleCables {
         Map<Part, List<Part>> devices = new HashMap<>();
         for (Node node : facts.nodes().clusterNodes().stream().limit(1).toList()) {
             for (FenceDevice device : facts.fencing().devices()) {
-                List<Part> needs = facts.flows().fencing(node, device, node).stream()
+                List<Part> needs = Flows.of(facts).fencing(node, device, node).stream()
                         .flatMap(flow -> flow.destinations().getFirst().needs().stream()).distinct().toList();
                 needs.forEach(need -> devices.computeIfAbsent(need, _ -> new ArrayList<>()).add(Part.of(device.primitive().id())));
             }
@@ -159,7 +162,7 @@ final class PossibleCables {
     private void addAppliance(Part part, String subject, Optional<Port> port, Optional<String> address, List<Part> losses) {
         if (port.flatMap(Port::through).isEmpty()) {
             List<ElementId> candidates = port.map(own -> candidates(part.element(), own))
-                    .orElseGet(() -> carrying(address.flatMap(facts.endpoints()::network).stream().toList()));
+                    .orElseGet(() -> carrying(address.flatMap(Endpoints.of(facts)::network).stream().toList()));
             all.add(new PossibleDependency(MissingFact.SWITCH, part, subject, candidates, losses));
         }
     }
@@ -183,15 +186,15 @@ final class PossibleCables {
     }
 
     private boolean hasPorts(Node node) {
-        return facts.links().plugged(node.machine()).isPresent();
+        return Links.of(facts).plugged(node.machine()).isPresent();
     }
 
     /// A Corosync link on an unknown network, or on one where its node has no port, can share any port of the node.
     private void addLinks(Node node) {
-        List<Flow> links = facts.flows().membership(node, node);
+        List<Flow> links = Flows.of(facts).membership(node, node);
         for (int number = 0; number < links.size(); number++) {
             List<Attachment> ends = links.get(number).source().attachments();
-            Part link = number < facts.links().count() ? Part.link(node.element(), number) : Part.of(node.element());
+            Part link = number < Links.of(facts).count() ? Part.link(node.element(), number) : Part.of(node.element());
             String subject = "Corosync link %d of %s".formatted(number, node.name());
             if (ends.stream().allMatch(end -> end.ports().isEmpty())) {
                 MissingFact fact =
@@ -207,7 +210,7 @@ final class PossibleCables {
     private void addClients(Primitive resource) {
         Part part = Part.of(resource.id());
         for (Node first : facts.nodes().clusterNodes().stream().limit(1).toList()) {
-            for (Flow flow : facts.flows().of(resource, first)) {
+            for (Flow flow : Flows.of(facts).of(resource, first)) {
                 if (flow.purpose() != Flow.Purpose.CLIENTS) {
                     continue;
                 }
@@ -216,8 +219,8 @@ final class PossibleCables {
                 if (networks.isEmpty()) {
                     addUnknownNetwork(part, subject);
                 }
-                for (Node node : networks.isEmpty() ? List.<Node>of() : facts.flows().places(resource)) {
-                    if (hasPorts(node) && networksOf(facts.endpoints().of(node)).noneMatch(networks::contains)) {
+                for (Node node : networks.isEmpty() ? List.<Node>of() : Flows.of(facts).places(resource)) {
+                    if (hasPorts(node) && networksOf(Endpoints.of(facts).of(node)).noneMatch(networks::contains)) {
                         all.add(new PossibleDependency(MissingFact.PORTS, Part.of(node.machine().orElseThrow()),
                                 subject + " on " + node.name(), carrying(List.of()), List.of(part)));
                     }
@@ -233,9 +236,9 @@ final class PossibleCables {
         Set<PossibleDependency> paths = new LinkedHashSet<>();
         for (Node first : storageNetworks.isEmpty() ? List.<Node>of() : facts.nodes().clusterNodes().stream().limit(1).toList()) {
             for (Primitive resource : topology.all(Primitive.class).toList()) {
-                for (Flow flow : facts.flows().of(resource, first)) {
+                for (Flow flow : Flows.of(facts).of(resource, first)) {
                     if (flow.purpose() == Flow.Purpose.STORAGE) {
-                        paths.addAll(storagePaths(flow.destinations(), storageNetworks, facts.flows().places(resource)));
+                        paths.addAll(storagePaths(flow.destinations(), storageNetworks, Flows.of(facts).places(resource)));
                     }
                 }
             }
@@ -251,7 +254,7 @@ final class PossibleCables {
         List<Part> arrays = copies.stream().flatMap(copy -> copy.needs().stream().limit(1)).toList();
         List<PossibleDependency> paths = new ArrayList<>();
         for (Node node : users) {
-            boolean isUncabled = node.kind() != Node.Kind.GUEST && networksOf(facts.endpoints().of(node)).noneMatch(networks::contains);
+            boolean isUncabled = node.kind() != Node.Kind.GUEST && networksOf(Endpoints.of(facts).of(node)).noneMatch(networks::contains);
             node.machine().filter(_ -> isUncabled).ifPresent(machine -> paths.add(new PossibleDependency(MissingFact.PORTS,
                     Part.of(machine), "the storage path of " + node.name(), carrying(networks), arrays)));
         }
@@ -271,7 +274,7 @@ final class PossibleCables {
     private void addRemoteAddresses() {
         for (Node holder : facts.nodes().clusterNodes().stream().limit(1).toList()) {
             facts.remotes().stream().filter(remote -> remote.node().kind() == Node.Kind.REMOTE).forEach(remote -> {
-                Endpoint end = facts.flows().remoteConnection(holder, remote).destinations().getFirst();
+                Endpoint end = Flows.of(facts).remoteConnection(holder, remote).destinations().getFirst();
                 Part connection = Part.of(remote.resource().id());
                 if (networksOf(end).distinct().count() > 1) {
                     all.add(new PossibleDependency(MissingFact.ADDRESS, connection, "the connection to " + remote.node().name(),
@@ -320,7 +323,7 @@ final class PossibleCables {
 
     private List<ElementId> candidates(ElementId owner, Port port) {
         Stream<ElementId> unspecified = switches.stream().filter(each -> each.networks().isEmpty()).map(Element::id);
-        return Stream.concat(PortSwitches.candidates(facts, owner, port).stream(), unspecified).distinct().toList();
+        return Stream.concat(facts.portSwitches().candidates(owner, port).stream(), unspecified).distinct().toList();
     }
 
     /// Returns the switches that carry one of some networks or do not list theirs. Without networks, it returns all.

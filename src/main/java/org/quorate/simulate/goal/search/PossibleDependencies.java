@@ -8,17 +8,19 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentTrait;
-import org.quorate.analysis.Endpoint;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceAgent;
-import org.quorate.analysis.FenceDevice;
-import org.quorate.analysis.Flow;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Part;
-import org.quorate.analysis.SharedVolume;
-import org.quorate.analysis.StorageUse;
-import org.quorate.analysis.UncabledQnetd;
-import org.quorate.analysis.paths.MissingSiteLinks;
+import org.quorate.analysis.cabling.MissingSiteLinks;
+import org.quorate.analysis.cabling.UncabledQnetd;
+import org.quorate.analysis.fencing.FenceAgent;
+import org.quorate.analysis.fencing.FenceDevice;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.hardware.SharedVolume;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.Endpoint;
+import org.quorate.analysis.paths.Endpoints;
+import org.quorate.analysis.paths.Flow;
+import org.quorate.analysis.paths.Flows;
+import org.quorate.analysis.paths.StorageUse;
 import org.quorate.analysis.storage.Mirrors;
 import org.quorate.analysis.storage.UnknownData;
 import org.quorate.model.Element;
@@ -90,7 +92,7 @@ final class PossibleDependencies {
     }
 
     static List<ElementId> managedVms(Facts facts) {
-        return facts.topology().all(VirtualMachine.class).map(Element::id).filter(vm -> facts.endpoints().isManagedVm(Part.of(vm)))
+        return facts.topology().all(VirtualMachine.class).map(Element::id).filter(vm -> Endpoints.of(facts).isManagedVm(Part.of(vm)))
                 .toList();
     }
 
@@ -116,12 +118,12 @@ final class PossibleDependencies {
         if (!(equipment instanceof SharedStorage storage) || !storage.ports().isEmpty() || !storage.supplies().isEmpty()) {
             return List.of();
         }
-        List<ElementId> ofQnetd = topology.quorumDevice().stream().flatMap(facts.endpoints()::places).toList();
+        List<ElementId> ofQnetd = topology.quorumDevice().stream().flatMap(Endpoints.of(facts)::places).toList();
         return possibleServers().stream().filter(machine -> !ofQnetd.contains(machine)).toList();
     }
 
     private void addQnetd(List<ElementId> candidates) {
-        for (QuorumDevice device : topology.quorumDevice().filter(each -> facts.endpoints().place(each).isEmpty()).stream().toList()) {
+        for (QuorumDevice device : topology.quorumDevice().filter(each -> Endpoints.of(facts).place(each).isEmpty()).stream().toList()) {
             add(MissingFact.PLACE, device, candidates, whole(device));
         }
     }
@@ -156,7 +158,7 @@ final class PossibleDependencies {
     private void addMachines() {
         List<ElementId> shared = joined(places, sources, switches);
         List<VirtualMachine> unplaced = topology.all(VirtualMachine.class)
-                .filter(vm -> vm.place().isEmpty() && !facts.endpoints().isManagedVm(Part.of(vm.id()))).toList();
+                .filter(vm -> vm.place().isEmpty() && !Endpoints.of(facts).isManagedVm(Part.of(vm.id()))).toList();
         for (VirtualMachine vm : unplaced) {
             List<ElementId> others = unplaced.stream().map(Element::id).filter(id -> !id.equals(vm.id())).toList();
             add(MissingFact.HYPERVISOR, vm, joined(others, ids(Host.class), shared), whole(vm));
@@ -213,7 +215,7 @@ final class PossibleDependencies {
     private void addUnmanagedDisks() {
         List<ElementId> holders = possibleHolders();
         for (VirtualMachine vm : topology.all(VirtualMachine.class).toList()) {
-            if (vm.host().isPresent() && !facts.endpoints().isManagedVm(Part.of(vm.id())) && facts.flows().disks(vm).isEmpty()) {
+            if (vm.host().isPresent() && !Endpoints.of(facts).isManagedVm(Part.of(vm.id())) && Flows.of(facts).disks(vm).isEmpty()) {
                 all.add(new PossibleDependency(MissingFact.VOLUME, Part.of(vm.id()), "the disk of " + vm.name(), holders, whole(vm)));
             }
         }
@@ -255,7 +257,7 @@ final class PossibleDependencies {
         }
         for (Node node : facts.nodes().clusterNodes().stream().limit(1).toList()) {
             List<String> unknown = facts.sbd().disks().value().orElse(List.of()).stream()
-                    .filter(disk -> isUnknown(facts.flows().sbd(node, disk))).toList();
+                    .filter(disk -> isUnknown(Flows.of(facts).sbd(node, disk))).toList();
             for (FenceDevice device : facts.fencing().devices()) {
                 Part part = Part.of(device.primitive().id());
                 if (device.agent() == FenceAgent.SBD && !unknown.isEmpty()) {
@@ -285,13 +287,13 @@ final class PossibleDependencies {
 
     private boolean namesServer(Primitive resource) {
         return !facts.agent(resource).is(AgentTrait.MACHINE) && facts.nodes().clusterNodes().stream().limit(1)
-                .flatMap(node -> facts.flows().of(resource, node).stream()).anyMatch(flow -> flow.purpose() == Flow.Purpose.STORAGE);
+                .flatMap(node -> Flows.of(facts).of(resource, node).stream()).anyMatch(flow -> flow.purpose() == Flow.Purpose.STORAGE);
     }
 
     /// Returns the machines that are no nodes, and that the cluster does not manage.
     private List<ElementId> possibleServers() {
         return ids(Machine.class, machine -> facts.nodes().on(machine.id()).isEmpty() && !(machine instanceof Host host && runsNode(host))
-                && !facts.endpoints().isManagedVm(Part.of(machine.id())));
+                && !Endpoints.of(facts).isManagedVm(Part.of(machine.id())));
     }
 
     /// A device whose address belongs to no object can be any PDU, or be located anywhere.
@@ -301,7 +303,7 @@ final class PossibleDependencies {
             for (Node target : facts.nodes().all()) {
                 for (FenceDevice device : facts.fencing().covering(target.name()).toList()) {
                     boolean isUnknown = target.machine().isPresent()
-                            && facts.flows().fencing(executor, device, target).filter(PossibleDependencies::isUnknown).isPresent();
+                            && Flows.of(facts).fencing(executor, device, target).filter(PossibleDependencies::isUnknown).isPresent();
                     if (isUnknown && seen.add(device.name())) {
                         Part part = Part.of(device.primitive().id());
                         all.add(new PossibleDependency(MissingFact.ADDRESS, part, "fence device " + device.name(), candidates,

@@ -5,8 +5,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Outage;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.paths.Outage;
+import org.quorate.analysis.paths.Routes;
 import org.quorate.model.ElementId;
 import org.quorate.model.SiteCables;
 import org.quorate.simulate.goal.MissingFact;
@@ -45,7 +46,7 @@ final class PossibleGateways {
         List<PossibleDependency> dependencies = new ArrayList<>();
         for (ElementId site : sites) {
             if (!holders.contains(site) && outage.works(site)
-                    && holders.stream().anyMatch(holder -> facts.routes().cutsCables(outage, site, holder))) {
+                    && holders.stream().anyMatch(holder -> Routes.of(facts).cutsCables(outage, site, holder))) {
                 dependencies.add(new PossibleDependency(MissingFact.GATEWAY, Part.of(site), "the gateway of " + name(facts, site),
                         List.of(), List.of(Part.gateway(site))));
             }

@@ -7,7 +7,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Outage;
+import org.quorate.analysis.paths.FaultTree;
+import org.quorate.analysis.paths.Outage;
 import org.quorate.model.ElementId;
 import org.quorate.model.FailureKind;
 import org.quorate.model.SharedStorage;
@@ -59,7 +60,7 @@ public record Premises(Facts facts) {
             });
         }
         for (GoalFailure failure : failures) {
-            Outage outage = facts.faultTree().outage(failure.parts());
+            Outage outage = FaultTree.of(facts).outage(failure.parts());
             if (!arrays.stream().allMatch(outage::works)) {
                 return true;
             }

@@ -6,19 +6,23 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.quorate.analysis.Attachment;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Flow;
-import org.quorate.analysis.Lazy;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Outage;
-import org.quorate.analysis.Part;
-import org.quorate.analysis.addresses.NodeInterfaces;
-import org.quorate.analysis.addresses.Presence;
-import org.quorate.analysis.paths.MissingSiteLinks;
+import org.quorate.analysis.cabling.MissingSiteLinks;
+import org.quorate.analysis.capacity.Capacity;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.interfaces.NodeInterfaces;
+import org.quorate.analysis.interfaces.Presence;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.Attachment;
+import org.quorate.analysis.paths.Endpoints;
+import org.quorate.analysis.paths.FaultTree;
+import org.quorate.analysis.paths.Flow;
+import org.quorate.analysis.paths.Flows;
+import org.quorate.analysis.paths.Outage;
 import org.quorate.analysis.storage.Mirrors;
 import org.quorate.analysis.storage.UnknownData;
 import org.quorate.analysis.storage.UnknownDisks;
+import org.quorate.analysis.work.Lazy;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.FailureKind;
@@ -62,7 +66,7 @@ record RecoveryConditions(SearchContext context, FailureKind kind) {
 
     /// The second site of a pair is the object of its condition.
     List<Assumption> siteLinks(GoalService service, List<GoalTrial> trials) {
-        Stream<Outage> outages = trials.stream().map(GoalTrial::failure).distinct().map(each -> facts().faultTree().outage(each.parts()));
+        Stream<Outage> outages = trials.stream().map(GoalTrial::failure).distinct().map(each -> FaultTree.of(facts()).outage(each.parts()));
         return MissingSiteLinks.of(facts()).neededBy(user -> needs(service, user), new Lazy<>(outages::toList), kind != FailureKind.CRASH)
                 .stream().map(pair -> new Assumption(MissingFact.SITE_LINKS, Optional.of(Part.of(pair.second().id())),
                         pair.second().name(), List.of(kind), List.of(), "a link joins " + pair.names(), Optional.empty()))
@@ -162,21 +166,21 @@ record RecoveryConditions(SearchContext context, FailureKind kind) {
 
     /// Returns for each volume of a resource the networks on which it is served.
     private List<List<ElementId>> storageNetworks(Primitive user) {
-        return facts().nodes().clusterNodes().stream().limit(1).flatMap(node -> facts().flows().of(user, node).stream())
+        return facts().nodes().clusterNodes().stream().limit(1).flatMap(node -> Flows.of(facts()).of(user, node).stream())
                 .filter(flow -> flow.purpose() == Flow.Purpose.STORAGE)
                 .map(flow -> flow.destinations().stream().flatMap(copy -> copy.attachments().stream()).map(Attachment::network).toList())
                 .toList();
     }
 
     private Stream<Element> withoutPort(Primitive user, List<ElementId> networks) {
-        List<Node> eligible = facts().flows().places(user).stream().filter(node -> node.kind() != Node.Kind.GUEST).toList();
+        List<Node> eligible = Flows.of(facts()).places(user).stream().filter(node -> node.kind() != Node.Kind.GUEST).toList();
         List<Node> uncabled = eligible.stream().filter(node -> !hasPort(node, networks)).toList();
         return uncabled.size() == eligible.size() ? Stream.empty()
                 : uncabled.stream().flatMap(node -> facts().topology().find(node.machine().orElse(node.element())).stream());
     }
 
     private boolean hasPort(Node node, List<ElementId> networks) {
-        return facts().endpoints().of(node).attachments().stream().map(Attachment::network).anyMatch(networks::contains);
+        return Endpoints.of(facts()).of(node).attachments().stream().map(Attachment::network).anyMatch(networks::contains);
     }
 
     /// A service whose own VM has no size is asked only for that size, so that many services do not each list all VMs.
@@ -186,7 +190,7 @@ record RecoveryConditions(SearchContext context, FailureKind kind) {
         if (vms.isEmpty()) {
             return List.of();
         }
-        List<Element> own = vms.stream().filter(vm -> facts().capacity().demand(vm).isEmpty()).map(missing::holder).toList();
+        List<Element> own = vms.stream().filter(vm -> Capacity.of(facts()).demand(vm).isEmpty()).map(missing::holder).toList();
         String clause = "the VMs fit (the " + missing.measure() + " of %s is unknown)";
         return (own.isEmpty() ? missing.objects() : own).stream()
                 .map(object -> Assumption.condition(MissingFact.CAPACITY, object, kind, clause)).toList();

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Lazy;
+import org.quorate.analysis.work.Lazy;
 import org.quorate.simulate.goal.GoalFailure;
 import org.quorate.simulate.goal.ServiceEffects;
 import org.quorate.simulate.schedule.Loads;

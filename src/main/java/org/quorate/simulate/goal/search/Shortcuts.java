@@ -12,9 +12,10 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceAvailability.Outlook;
-import org.quorate.analysis.Lazy;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.fencing.availability.FenceAvailability;
+import org.quorate.analysis.fencing.availability.FenceAvailability.Outlook;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.work.Lazy;
 import org.quorate.model.FailureKind;
 import org.quorate.model.FencingLevel;
 import org.quorate.model.Primitive;
@@ -168,7 +169,7 @@ final class Shortcuts {
         for (FencingPlan.Duty duty : plan.duties()) {
             duty.outlook().devices().forEach(device -> statements.add(new Statement("is fenced by", List.of(subject, device))));
             for (Node executor : facts.nodes().clusterNodes()) {
-                Outlook alone = facts.fenceAvailability().outlookAmong(duty.target(), List.of(executor), plan.failures().outage());
+                Outlook alone = FenceAvailability.of(facts).outlookAmong(duty.target(), List.of(executor), plan.failures().outage());
                 if (!executor.equals(duty.target()) && !(alone.possible() && alone.devices().equals(duty.outlook().devices()))) {
                     String form = "alone, fences %s at level %s".formatted(alone.possible(), alone.level().map(FencingLevel::index));
                     statements.add(new Statement(form, List.of(subject, duty.target().name(), executor.name())));

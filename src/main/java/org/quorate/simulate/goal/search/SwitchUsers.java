@@ -3,10 +3,12 @@ package org.quorate.simulate.goal.search;
 import java.util.List;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceAgent;
-import org.quorate.analysis.Flow;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.fencing.FenceAgent;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.Flow;
+import org.quorate.analysis.paths.Flows;
+import org.quorate.analysis.paths.Routes;
 import org.quorate.model.Primitive;
 
 /// Finds what needs a switch in a design that has none. Only traffic over a direct cable is known to need none.
@@ -17,7 +19,7 @@ record SwitchUsers(Facts facts) {
     List<Part> withoutFenceDevices() {
         List<Node> nodes = facts.nodes().clusterNodes();
         boolean staysTogether = nodes.size() == 2
-                && facts.flows().membership(nodes.getFirst(), nodes.getLast()).stream().anyMatch(this::isDirect);
+                && Flows.of(facts).membership(nodes.getFirst(), nodes.getLast()).stream().anyMatch(this::isDirect);
         if (!staysTogether) {
             return nodes.stream().map(node -> Part.of(node.element())).toList();
         }
@@ -34,12 +36,13 @@ record SwitchUsers(Facts facts) {
     }
 
     private boolean needsSwitch(Primitive resource) {
-        return !facts.flows().places(resource).stream()
-                .flatMap(node -> Stream.concat(facts.flows().of(resource, node).stream(), facts.flows().toPeers(resource, node).stream()))
+        return !Flows.of(facts).places(resource).stream()
+                .flatMap(node -> Stream.concat(Flows.of(facts).of(resource, node).stream(), Flows.of(facts).toPeers(resource, node)
+                        .stream()))
                 .allMatch(this::isDirect);
     }
 
     private boolean isDirect(Flow flow) {
-        return facts.routes().of(flow).paths().stream().anyMatch(path -> path.isCabled() && path.assumptions().isEmpty());
+        return Routes.of(facts).of(flow).paths().stream().anyMatch(path -> path.isCabled() && path.assumptions().isEmpty());
     }
 }

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
-import org.quorate.analysis.LongWork;
+import org.quorate.analysis.work.LongWork;
 import org.quorate.simulate.goal.GoalFailure;
 import org.quorate.simulate.goal.GoalService;
 import org.quorate.simulate.goal.GoalTrial;

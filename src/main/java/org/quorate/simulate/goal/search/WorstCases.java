@@ -16,12 +16,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.quorate.analysis.Endpoint;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Lazy;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Outage;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.Endpoint;
+import org.quorate.analysis.paths.FaultTree;
+import org.quorate.analysis.paths.Flows;
+import org.quorate.analysis.paths.Outage;
+import org.quorate.analysis.work.Lazy;
 import org.quorate.model.ElementId;
 import org.quorate.model.FailureKind;
 import org.quorate.simulate.goal.GoalFailure;
@@ -111,10 +113,10 @@ final class WorstCases {
         Facts facts = context.whatIf().facts();
         List<Endpoint> ends = new ArrayList<>();
         for (Node node : facts.nodes().clusterNodes()) {
-            facts.flows().membership(node, node).forEach(link -> ends.add(link.source()));
+            Flows.of(facts).membership(node, node).forEach(link -> ends.add(link.source()));
         }
         for (Node holder : facts.nodes().clusterNodes().stream().limit(1).toList()) {
-            facts.remotes().forEach(remote -> ends.addAll(facts.flows().remoteConnection(holder, remote).destinations()));
+            facts.remotes().forEach(remote -> ends.addAll(Flows.of(facts).remoteConnection(holder, remote).destinations()));
         }
         return ends.stream().flatMap(end -> end.attachments().stream()).flatMap(each -> each.ports().stream()).collect(Collectors.toSet());
     }
@@ -136,7 +138,7 @@ final class WorstCases {
             return context.runner().plan(failure).failures().outage();
         }
         Stream<Part> off = PossibleDependencies.managedVms(facts).stream().map(Part::of);
-        return facts.faultTree().outage(Stream.concat(failure.parts().stream(), off).toList());
+        return FaultTree.of(facts).outage(Stream.concat(failure.parts().stream(), off).toList());
     }
 
     private static List<Event> events(GoalFailure failure, Collection<PossibleDependency> dependencies) {

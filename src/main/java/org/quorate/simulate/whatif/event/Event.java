@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Part;
-import org.quorate.analysis.ReplicaSet;
-import org.quorate.analysis.Unreachable;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.paths.Unreachable;
+import org.quorate.analysis.replicas.ReplicaSet;
 import org.quorate.model.Topology;
 
 /// Something that happens to the cluster.

@@ -7,13 +7,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
-import org.quorate.analysis.Addresses;
-import org.quorate.analysis.Endpoint;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Part;
-import org.quorate.analysis.ReplicaSet;
-import org.quorate.analysis.Unreachable;
+import org.quorate.analysis.addresses.Addresses;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.Endpoint;
+import org.quorate.analysis.paths.Flows;
+import org.quorate.analysis.paths.Unreachable;
+import org.quorate.analysis.replicas.ReplicaSet;
 import org.quorate.finding.Similar;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Element;
@@ -130,7 +131,7 @@ public final class EventWords {
     }
 
     private List<String> destinations() {
-        return facts.flows().all().flatMap(flow -> flow.destinations().stream()).distinct().flatMap(Endpoint::names).distinct().toList();
+        return Flows.of(facts).all().flatMap(flow -> flow.destinations().stream()).distinct().flatMap(Endpoint::names).distinct().toList();
     }
 
     private Event crash(String text) throws UnclearEventException {

@@ -6,7 +6,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.paths.FaultTree;
 import org.quorate.finding.Similar;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.DirectCable;
@@ -35,7 +36,8 @@ final class PartWords {
 
     /// @throws UnclearEventException if nothing that can fail, or more than one thing, is called that
     Part part(String name) throws UnclearEventException {
-        Optional<Part> whole = whole(name).or(() -> facts.faultTree().cloudApis().stream().filter(api -> of(api).equals(name)).findFirst());
+        Optional<Part> whole = whole(name)
+                .or(() -> FaultTree.of(facts).cloudApis().stream().filter(api -> of(api).equals(name)).findFirst());
         if (whole.isPresent()) {
             return whole.get();
         }
@@ -51,7 +53,7 @@ final class PartWords {
                 case "psu" -> Part.supply(element, Integer.parseInt(suffix.group(4)));
                 case "port" -> Part.port(element, Integer.parseInt(suffix.group(4)));
                 default -> Part.link(element, Integer.parseInt(suffix.group(4)));
-            }).filter(wanted -> facts.faultTree().number(wanted).isPresent());
+            }).filter(wanted -> FaultTree.of(facts).number(wanted).isPresent());
         }
         return part.orElseThrow(() -> new UnclearEventException("The design has no object named " + name + " that can fail." + hint(name)));
     }
@@ -71,7 +73,7 @@ final class PartWords {
 
     private String hint(String name) {
         int colon = name.indexOf(':');
-        String similar = Similar.hint(name, facts.faultTree().parts().stream().map(this::of).toList());
+        String similar = Similar.hint(name, FaultTree.of(facts).parts().stream().map(this::of).toList());
         boolean verb = similar.isEmpty() && colon > 0 && !names.find(name.substring(colon + 1)).isEmpty();
         return verb ? " Valid events: " + String.join(", ", verbs) + "." : similar;
     }
@@ -94,7 +96,7 @@ final class PartWords {
     private List<Element> candidates(String name) {
         List<Element> named = names.find(name);
         List<Element> found = named.isEmpty() && ElementId.isValid(name) ? facts.topology().find(ElementId.of(name)).stream().toList() : named;
-        return found.stream().filter(element -> facts.faultTree().number(Part.of(element.id())).isPresent()).toList();
+        return found.stream().filter(element -> FaultTree.of(facts).number(Part.of(element.id())).isPresent()).toList();
     }
 
     /// `node1/psu1` can only be of the host, `node1/link0` only of the cluster node

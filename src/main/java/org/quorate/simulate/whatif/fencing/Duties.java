@@ -9,12 +9,12 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceAvailability;
-import org.quorate.analysis.Fencing;
-import org.quorate.analysis.Members;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Outage;
-import org.quorate.analysis.Reconnection;
+import org.quorate.analysis.failover.Reconnection;
+import org.quorate.analysis.fencing.Fencing;
+import org.quorate.analysis.fencing.availability.FenceAvailability;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.Members;
+import org.quorate.analysis.paths.Outage;
 import org.quorate.simulate.schedule.SchedulingProblem;
 import org.quorate.simulate.whatif.fencing.FencingPlan.Cause;
 import org.quorate.simulate.whatif.fencing.FencingPlan.Duty;
@@ -99,7 +99,7 @@ final class Duties {
 
     /// Predicts the fencing of a lost node.
     private FenceAvailability.Outlook outlook(Node target, List<Node> executors, Outage outage, Map<String, String> placement) {
-        return facts.fenceAvailability().withPlacement(placement).outlook(target, executors, outage, placement);
+        return FenceAvailability.of(facts).withPlacement(placement).outlook(target, executors, outage, placement);
     }
 
     private void lost(ClusterCondition before, Outage outage, BitSet partition, BitSet up, BitSet wereUp, List<Duty> duties) {
@@ -150,7 +150,7 @@ final class Duties {
     void add(ClusterCondition before, Node target, BitSet partition, Cause cause, Outage outage, List<Duty> duties) {
         if (duties.stream().noneMatch(duty -> duty.target().equals(target))) {
             FenceAvailability.Outlook outlook =
-                    facts.fenceAvailability().withPlacement(before.placement()).outlookAmong(target, members.nodes(partition), outage);
+                    FenceAvailability.of(facts).withPlacement(before.placement()).outlookAmong(target, members.nodes(partition), outage);
             duties.add(new Duty(target, outlook, cause));
         }
     }

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Fencing;
-import org.quorate.analysis.Gap;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.fencing.Fencing;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.unknown.Gap;
 import org.quorate.simulate.schedule.NodeNameOrder;
 import org.quorate.simulate.whatif.fencing.FencingPlan.Duty;
 

@@ -2,7 +2,7 @@ package org.quorate.simulate.whatif.fencing;
 
 import java.util.List;
 import java.util.Optional;
-import org.quorate.analysis.FenceAvailability.Attempt;
+import org.quorate.analysis.fencing.availability.FenceAvailability.Attempt;
 import org.quorate.model.ElementId;
 
 /// A node that has to be fenced.

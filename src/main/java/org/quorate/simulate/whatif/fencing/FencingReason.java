@@ -2,7 +2,7 @@ package org.quorate.simulate.whatif.fencing;
 
 import java.util.List;
 import java.util.stream.Collectors;
-import org.quorate.analysis.FenceAvailability.Attempt;
+import org.quorate.analysis.fencing.availability.FenceAvailability.Attempt;
 import org.quorate.simulate.whatif.fencing.FencingPlan.Cause;
 
 /// Why a node is fenced as it is, or is not.

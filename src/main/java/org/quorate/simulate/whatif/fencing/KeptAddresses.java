@@ -6,11 +6,13 @@ import java.util.Map;
 import java.util.Optional;
 import org.quorate.agents.Asset;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Flow;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Outage;
-import org.quorate.analysis.effect.FenceEffect;
-import org.quorate.analysis.effect.FenceEffects;
+import org.quorate.analysis.fencing.effect.FenceEffect;
+import org.quorate.analysis.fencing.effect.FenceEffects;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.Flow;
+import org.quorate.analysis.paths.Flows;
+import org.quorate.analysis.paths.Outage;
+import org.quorate.analysis.paths.Routes;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.quorum.PartitionVotes;
 import org.quorate.simulate.schedule.Assignment;
@@ -72,7 +74,7 @@ record KeptAddresses(Facts facts, ClusterCondition before, Outage outage) {
     }
 
     private boolean isReachable(Primitive address, Node node) {
-        return facts.flows().of(address, node).stream().filter(flow -> flow.purpose() == Flow.Purpose.CLIENTS)
-                .allMatch(flow -> facts.routes().of(flow).isOpen(outage));
+        return Flows.of(facts).of(address, node).stream().filter(flow -> flow.purpose() == Flow.Purpose.CLIENTS)
+                .allMatch(flow -> Routes.of(facts).of(flow).isOpen(outage));
     }
 }

@@ -8,12 +8,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Part;
-import org.quorate.analysis.Verdict;
-import org.quorate.analysis.effect.FenceEffect;
-import org.quorate.analysis.effect.FenceEffects;
-import org.quorate.analysis.effect.NodeMachines;
+import org.quorate.analysis.fencing.availability.Verdict;
+import org.quorate.analysis.fencing.effect.FenceEffect;
+import org.quorate.analysis.fencing.effect.FenceEffects;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.interfaces.NodeMachines;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.Endpoints;
 import org.quorate.simulate.schedule.ClusterState;
 import org.quorate.simulate.schedule.SchedulingProblem;
 import org.quorate.simulate.whatif.fencing.FencingPlan.Duty;
@@ -78,7 +79,7 @@ record MissedWriters(Facts facts, Failures failures) {
     }
 
     private List<String> running(Duty duty) {
-        boolean hasLostPower = facts.endpoints().of(duty.target()).host().flatMap(host -> failures.outage().cause(Part.of(host)))
+        boolean hasLostPower = Endpoints.of(facts).of(duty.target()).host().flatMap(host -> failures.outage().cause(Part.of(host)))
                 .isPresent();
         return hasLostPower || duty.cause() == FencingPlan.Cause.UNSEEN ? List.of() : runningOn(duty.target().name());
     }

@@ -9,10 +9,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceAvailability;
-import org.quorate.analysis.FenceFailure;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Outage;
+import org.quorate.analysis.fencing.availability.FenceAvailability;
+import org.quorate.analysis.fencing.availability.FenceFailure;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.FaultTree;
+import org.quorate.analysis.paths.Outage;
 import org.quorate.cib.XmlElement;
 import org.quorate.simulate.schedule.FailedOperation;
 import org.quorate.simulate.schedule.FenceTarget;
@@ -34,7 +35,7 @@ public final class PendingRecovery {
     private PendingRecovery(Facts facts, ReportedStatus status) {
         this.facts = facts;
         this.status = status;
-        healthy = facts.faultTree().outage(List.of());
+        healthy = FaultTree.of(facts).outage(List.of());
         order = new FencingOrder(facts);
         Map<String, Duty> duties = duties();
         fencing = status.targets().stream().map(target -> pending(target, duties)).toList();
@@ -68,7 +69,7 @@ public final class PendingRecovery {
     private Map<String, Duty> duties() {
         Map<String, String> placement = status.present().nodes();
         List<Node> online = facts.nodes().clusterNodes().stream().filter(node -> status.state().node(node.name()).online()).toList();
-        FenceAvailability availability = facts.fenceAvailability().withPlacement(placement);
+        FenceAvailability availability = FenceAvailability.of(facts).withPlacement(placement);
         List<Duty> duties = new ArrayList<>();
         Set<String> targets = new LinkedHashSet<>();
         for (FenceTarget target : status.targets()) {
@@ -88,7 +89,7 @@ public final class PendingRecovery {
 
     private PendingFencing pending(FenceTarget target, Map<String, Duty> duties) {
         Duty duty = duties.get(target.node());
-        boolean isCertain = duty == null || !duty.isPossible() || facts.fenceAvailability().canCertainlyFence(duty.target(), healthy);
+        boolean isCertain = duty == null || !duty.isPossible() || FenceAvailability.of(facts).canCertainlyFence(duty.target(), healthy);
         boolean lacksDevice = duty != null && target.isPlanned() && duty.outlook().failed().stream()
                 .anyMatch(each -> each.reason() instanceof FenceFailure.Now now && now.kind() == FenceFailure.Kind.NOT_COVERED);
         List<String> prerequisites = duty == null ? List.of() : stoppedPrerequisites(duty);

@@ -7,14 +7,14 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceAvailability;
-import org.quorate.analysis.FenceDelays;
-import org.quorate.analysis.FencingTimes;
-import org.quorate.analysis.Members;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Outage;
-import org.quorate.analysis.effect.FenceEffect;
-import org.quorate.analysis.effect.FenceEffects;
+import org.quorate.analysis.fencing.availability.FenceAvailability;
+import org.quorate.analysis.fencing.availability.FenceDelays;
+import org.quorate.analysis.fencing.availability.FencingTimes;
+import org.quorate.analysis.fencing.effect.FenceEffect;
+import org.quorate.analysis.fencing.effect.FenceEffects;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.Members;
+import org.quorate.analysis.paths.Outage;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.schedule.Assignment;
 import org.quorate.simulate.schedule.ClusterState;
@@ -99,11 +99,11 @@ public final class Race {
         for (int other : acting) {
             for (Node target : other == self ? List.<Node>of() : members.nodes(partitions.get(other))) {
                 FenceAvailability.Outlook outlook =
-                        facts.fenceAvailability().withPlacement(before.placement()).outlook(target, shooters, outage);
+                        FenceAvailability.of(facts).withPlacement(before.placement()).outlook(target, shooters, outage);
                 boolean misses = outlook.possible() && FenceEffects.of(facts).on(target, outlook.devices()) instanceof FenceEffect.Misses;
                 pretends |= misses;
                 if (outlook.possible() && !misses) {
-                    FenceDelays.Wait wait = facts.fenceDelays().until(outlook.devices(), target);
+                    FenceDelays.Wait wait = FenceDelays.of(facts).until(outlook.devices(), target);
                     long priority = priorityDelay(target, shooters.size(), before.running());
                     List<FencingTimes.Failure> failures = new FencingTimes(facts).failures(outlook.failed(), target.name());
                     failing.add(failures.stream().mapToLong(each -> each.typical() - each.delay()).sum());
@@ -122,9 +122,9 @@ public final class Race {
     /// Source: lib/pengine/pe_actions.c (`node_priority_fencing_delay`)
     public long priorityDelay(Node target, int shooters, ClusterState running) {
         List<String> members = facts.nodes().clusterNodes().stream().map(Node::name).toList();
-        if (facts.fenceDelays().byPriority() == 0 || shooters * 2 > members.size()) {
+        if (FenceDelays.of(facts).byPriority() == 0 || shooters * 2 > members.size()) {
             return 0;
         }
-        return NodePriorities.of(running).isHighest(target.name(), members) ? facts.fenceDelays().byPriority() : 0;
+        return NodePriorities.of(running).isHighest(target.name(), members) ? FenceDelays.of(facts).byPriority() : 0;
     }
 }

@@ -7,11 +7,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceAvailability;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Outage;
-import org.quorate.analysis.RemoteWatchdogs;
-import org.quorate.analysis.SbdFacts;
+import org.quorate.analysis.fencing.SbdFacts;
+import org.quorate.analysis.fencing.availability.FenceAvailability;
+import org.quorate.analysis.fencing.availability.RemoteWatchdogs;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.Outage;
 import org.quorate.simulate.quorum.NodeVotes;
 import org.quorate.simulate.quorum.PartitionVotes;
 import org.quorate.simulate.whatif.fencing.FencingPlan.Cause;
@@ -106,7 +106,7 @@ public final class SelfReset {
         if (!sbd.isRunning() || sbd.isWithoutDisks()) {
             return Set.of();
         }
-        FenceAvailability availability = facts.fenceAvailability().withPlacement(before.placement());
+        FenceAvailability availability = FenceAvailability.of(facts).withPlacement(before.placement());
         return facts.nodes().clusterNodes().stream()
                 .filter(node -> before.up().contains(node.name()) && outage.works(node) && !availability.keepsUp(node, outage))
                 .map(Node::name).collect(Collectors.toSet());

@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.quorum.PartitionVotes;
 import org.quorate.simulate.schedule.Assignment;

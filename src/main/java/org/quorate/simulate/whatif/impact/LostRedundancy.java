@@ -14,12 +14,13 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceAvailability;
-import org.quorate.analysis.FenceAvailability.Attempt;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Outage;
-import org.quorate.analysis.Part;
-import org.quorate.analysis.effect.FenceEffects;
+import org.quorate.analysis.fencing.availability.FenceAvailability;
+import org.quorate.analysis.fencing.availability.FenceAvailability.Attempt;
+import org.quorate.analysis.fencing.effect.FenceEffects;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.Links;
+import org.quorate.analysis.paths.Outage;
 import org.quorate.model.Element;
 import org.quorate.model.Equipment;
 import org.quorate.model.FencingLevel;
@@ -127,7 +128,7 @@ final class LostRedundancy {
     }
 
     private Optional<Loss> links(Node node) {
-        List<String> lost = IntStream.range(0, node.isClusterNode() ? facts.links().count() : 0)
+        List<String> lost = IntStream.range(0, node.isClusterNode() ? Links.of(facts).count() : 0)
                 .filter(link -> isLost(Part.link(node.element(), link))).mapToObj(Integer::toString).toList();
         return lost.isEmpty() ? Optional.empty() : Optional.of(numbered("Corosync link", lost));
     }
@@ -162,7 +163,7 @@ final class LostRedundancy {
     }
 
     private FenceAvailability fencingIn(ClusterCondition condition) {
-        return facts.fenceAvailability().withPlacement(condition.placement());
+        return FenceAvailability.of(facts).withPlacement(condition.placement());
     }
 
     private List<String> sbdDisks() {

@@ -3,8 +3,10 @@ package org.quorate.simulate.whatif.membership;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.FaultTree;
+import org.quorate.analysis.paths.Members;
 import org.quorate.model.QuorumDevice;
 
 /// Tells whether the cluster can stop its own qnetd host, by stopping a resource or by fencing a node.
@@ -14,7 +16,8 @@ public record HostedQnetd(Optional<QuorumDevice> device) {
 
     public static HostedQnetd of(Facts facts) {
         return facts.keep(HostedQnetd.class, () -> new HostedQnetd(facts.topology().quorumDevice()
-                .filter(device -> facts.members().runsOwnQnetd() || facts.nodes().all().stream().anyMatch(node -> carries(facts, node)))));
+                .filter(device -> Members.of(facts).runsOwnQnetd() || facts.nodes().all().stream().anyMatch(node -> carries(facts,
+                        node)))));
     }
 
     public boolean exists() {
@@ -23,6 +26,6 @@ public record HostedQnetd(Optional<QuorumDevice> device) {
 
     private static boolean carries(Facts facts, Node node) {
         Part machine = Part.of(node.machine().orElse(node.element()));
-        return !facts.faultTree().outage(List.of(machine)).works(facts.topology().quorumDevice().orElseThrow().id());
+        return !FaultTree.of(facts).outage(List.of(machine)).works(facts.topology().quorumDevice().orElseThrow().id());
     }
 }

@@ -2,7 +2,7 @@ package org.quorate.simulate.whatif.membership;
 
 import java.util.BitSet;
 import java.util.List;
-import org.quorate.analysis.Members;
+import org.quorate.analysis.paths.Members;
 import org.quorate.simulate.quorum.PartitionVotes;
 import org.quorate.simulate.quorum.VoteState;
 

@@ -3,8 +3,8 @@ package org.quorate.simulate.whatif.outage;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.quorate.analysis.Outage;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.paths.Outage;
 
 /// Something that no longer works.
 ///

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.quorate.analysis.Outage;
+import org.quorate.analysis.paths.Outage;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.state.ClusterCondition;
 import org.quorate.simulate.whatif.state.PathEffects;

@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.fencing.availability.FenceAvailability;
 import org.quorate.model.Elements;
 import org.quorate.model.NaturalId;
 import org.quorate.model.SharedStorage;
@@ -18,7 +19,7 @@ public final class LooseDisks {
     public static Facts in(Facts facts, Collection<String> events) {
         List<String> named = facts.sbd().disks().value().orElse(List.of()).stream()
                 .filter(disk -> events.stream().anyMatch(event -> event.equals(disk) || event.endsWith(":" + disk)))
-                .filter(disk -> facts.fenceAvailability().storage(disk).isEmpty()).toList();
+                .filter(disk -> FenceAvailability.of(facts).storage(disk).isEmpty()).toList();
         Elements elements = facts.topology().elements();
         for (String disk : named) {
             elements = elements.with(new SharedStorage(NaturalId.free(elements, SharedStorage.class, disk), disk, Optional.empty(),

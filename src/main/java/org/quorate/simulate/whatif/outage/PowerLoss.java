@@ -5,9 +5,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Outage;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.FaultTree;
+import org.quorate.analysis.paths.Outage;
 import org.quorate.simulate.quorum.VoteState;
 import org.quorate.simulate.schedule.ClusterState;
 import org.quorate.simulate.whatif.state.ClusterCondition;
@@ -23,7 +24,7 @@ record PowerLoss(Facts facts) {
         StartCircles circles = StartCircles.of(facts);
         Set<Part> failed = new LinkedHashSet<>(before.failed());
         circles.resources().forEach(resource -> failed.add(Part.of(resource.id())));
-        Outage outage = facts.faultTree().outage(failed, before.unreachable());
+        Outage outage = FaultTree.of(facts).outage(failed, before.unreachable());
 
         Set<String> absent = new LinkedHashSet<>(before.up().isEmpty() ? Set.of() : before.down());
         facts.nodes().clusterNodes().stream().filter(node -> !outage.works(node) || circles.nodes().contains(node))

@@ -6,12 +6,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.quorate.analysis.Endpoint;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceAvailability;
-import org.quorate.analysis.Flow;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Outage;
+import org.quorate.analysis.fencing.availability.FenceAvailability;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.Endpoint;
+import org.quorate.analysis.paths.Endpoints;
+import org.quorate.analysis.paths.FaultTree;
+import org.quorate.analysis.paths.Flow;
+import org.quorate.analysis.paths.Flows;
+import org.quorate.analysis.paths.Outage;
 import org.quorate.model.Primitive;
 import org.quorate.model.VirtualMachine;
 
@@ -31,13 +34,13 @@ public record StartCircles(List<Node> nodes, List<Primitive> resources) {
     }
 
     private static boolean needsRunningCluster(Facts facts, Node node) {
-        Outage none = facts.faultTree().outage(List.of());
-        FenceAvailability usual = facts.fenceAvailability();
+        Outage none = FaultTree.of(facts).outage(List.of());
+        FenceAvailability usual = FenceAvailability.of(facts);
         boolean lacksSbdDisks =
                 facts.sbd().isRunning() && usual.keepsUp(node, none) && !usual.withPlacement(Map.of()).keepsUp(node, none);
         boolean lacksDisks = facts.topology().find(node.machine(), VirtualMachine.class).stream()
-                .flatMap(vm -> facts.flows().disks(vm).stream()).anyMatch(StartCircles::isServedByCluster);
-        return lacksSbdDisks || lacksDisks || facts.endpoints().of(node).resource().isPresent();
+                .flatMap(vm -> Flows.of(facts).disks(vm).stream()).anyMatch(StartCircles::isServedByCluster);
+        return lacksSbdDisks || lacksDisks || Endpoints.of(facts).of(node).resource().isPresent();
     }
 
     private static boolean isServedByCluster(Flow flow) {
@@ -49,7 +52,7 @@ public record StartCircles(List<Node> nodes, List<Primitive> resources) {
         Map<Primitive, List<Flow>> users = new LinkedHashMap<>();
         for (Node node : facts.nodes().all().stream().limit(1).toList()) {
             for (Primitive primitive : facts.topology().all(Primitive.class).toList()) {
-                List<Flow> served = facts.flows().of(primitive, node).stream().filter(StartCircles::isServedByCluster).toList();
+                List<Flow> served = Flows.of(facts).of(primitive, node).stream().filter(StartCircles::isServedByCluster).toList();
                 if (!served.isEmpty()) {
                     users.put(primitive, served);
                 }

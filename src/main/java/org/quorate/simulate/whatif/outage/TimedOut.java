@@ -1,12 +1,12 @@
 package org.quorate.simulate.whatif.outage;
 
-import org.quorate.analysis.TimedStep;
+import org.quorate.analysis.values.TimedStep;
 import org.quorate.simulate.schedule.Assignment;
 import org.quorate.simulate.schedule.FailureResponse;
 
 /// An operation of a recovery that outlasts its timeout on one node.
 ///
-/// @param action as in [org.quorate.analysis.OperationTimes#of]
+/// @param action as in [org.quorate.analysis.operations.OperationTimes#of]
 /// @param node   where it is performed; for a live migration, the source
 public record TimedOut(String instance, String action, String node, TimedStep step, FailureResponse response, Retry retry, Timing timing) {
 

@@ -8,11 +8,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FailureIndex;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Outage;
-import org.quorate.analysis.Part;
-import org.quorate.analysis.Reconnection;
+import org.quorate.analysis.domains.FailureIndex;
+import org.quorate.analysis.failover.Reconnection;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.FaultTree;
+import org.quorate.analysis.paths.Outage;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 import org.quorate.simulate.whatif.state.ClusterCondition;
@@ -33,8 +34,8 @@ public final class Upkeep {
         machines = facts.topology().all(Primitive.class).filter(primitive -> primitive.machine().isPresent()).toList();
         unwatched = new Unwatched(facts);
         vms = machines.stream().filter(primitive -> !primitive.isRemoteConnection()).toList();
-        downMachines = new FailureIndex<>(facts.faultTree(), machines, (each, outage) -> !outage.works(each.machine().orElseThrow()));
-        downRemotes = new FailureIndex<>(facts.faultTree(), facts.nodes().of(Node.Kind.REMOTE).toList(),
+        downMachines = new FailureIndex<>(FaultTree.of(facts), machines, (each, outage) -> !outage.works(each.machine().orElseThrow()));
+        downRemotes = new FailureIndex<>(FaultTree.of(facts), facts.nodes().of(Node.Kind.REMOTE).toList(),
                 (node, outage) -> !outage.works(node));
     }
 

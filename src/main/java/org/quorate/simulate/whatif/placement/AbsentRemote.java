@@ -3,7 +3,7 @@ package org.quorate.simulate.whatif.placement;
 import java.util.ArrayList;
 import java.util.List;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Reconnection;
+import org.quorate.analysis.failover.Reconnection;
 import org.quorate.simulate.whatif.fencing.FencingPlan;
 import org.quorate.simulate.whatif.state.FailedConnect;
 import org.quorate.simulate.whatif.state.Situation;

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.simulate.quorum.VoteState;
 import org.quorate.simulate.schedule.Assignment;
 import org.quorate.simulate.schedule.ClusterState;

@@ -3,8 +3,8 @@ package org.quorate.simulate.whatif.playback;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.quorate.analysis.FenceAvailability;
-import org.quorate.analysis.FencingTimes;
+import org.quorate.analysis.fencing.availability.FenceAvailability;
+import org.quorate.analysis.fencing.availability.FencingTimes;
 import org.quorate.simulate.whatif.fencing.FencingOutcome;
 import org.quorate.simulate.whatif.timeline.TimelineStep;
 

@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.model.Element;
 import org.quorate.simulate.StartState;
 import org.quorate.simulate.schedule.ClusterState;

@@ -10,7 +10,8 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Flow;
+import org.quorate.analysis.paths.Flow;
+import org.quorate.analysis.paths.Links;
 import org.quorate.model.ElementId;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
@@ -241,7 +242,7 @@ public final class Snapshot {
         Map<List<String>, Long> cutLinks = all.stream().map(cut -> cut.route().flow()).filter(flow -> flow.purpose() == Flow.Purpose.MEMBERSHIP)
                 .collect(Collectors.groupingBy(Snapshot::ends, Collectors.counting()));
         return all.stream().filter(cut -> switch (cut.route().flow().purpose()) {
-            case MEMBERSHIP -> cutLinks.get(ends(cut.route().flow())) >= facts.links().count();
+            case MEMBERSHIP -> cutLinks.get(ends(cut.route().flow())) >= Links.of(facts).count();
             case FENCING -> cut.route().paths().stream().allMatch(path -> Collections.disjoint(path.to().endpoint().needs(), cut.state().cutBy()));
             default -> true;
         }).toList();

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.OperationTimes;
+import org.quorate.analysis.operations.OperationTimes;
 import org.quorate.model.CibBoolean;
 import org.quorate.model.Group;
 import org.quorate.model.NvSet;

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.quorate.analysis.Reconnection;
+import org.quorate.analysis.failover.Reconnection;
 import org.quorate.simulate.schedule.Placed;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.state.ClusterCondition;

@@ -1,6 +1,6 @@
 package org.quorate.simulate.whatif.reach;
 
-import org.quorate.analysis.Route;
+import org.quorate.analysis.paths.Route;
 
 /// A flow that has no path left.
 ///

@@ -8,11 +8,14 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Flow;
-import org.quorate.analysis.Flow.Purpose;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Outage;
-import org.quorate.analysis.Route;
+import org.quorate.analysis.fencing.availability.FencePaths;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.Flow;
+import org.quorate.analysis.paths.Flow.Purpose;
+import org.quorate.analysis.paths.Flows;
+import org.quorate.analysis.paths.Outage;
+import org.quorate.analysis.paths.Route;
+import org.quorate.analysis.paths.Routes;
 import org.quorate.model.Primitive;
 import org.quorate.model.VirtualMachine;
 import org.quorate.simulate.schedule.Assignment;
@@ -43,10 +46,10 @@ public final class CutFlows {
             routes.addAll(Reach.of(facts).routes(instance, node.name(), after.placement()));
             after.replication().states().stream().filter(state -> state.resource().equals(primitive.name()))
                     .flatMap(state -> running(state.members().stream().sorted()).stream()).filter(peer -> !peer.equals(node))
-                    .forEach(peer -> facts.flows().replication(primitive, node, peer).map(this::route).ifPresent(routes::add));
+                    .forEach(peer -> Flows.of(facts).replication(primitive, node, peer).map(this::route).ifPresent(routes::add));
         }
         if (nodes.size() == 2) {
-            facts.flows().liveMigration(primitive, nodes.getFirst(), nodes.getLast()).forEach(flow -> routes.add(route(flow)));
+            Flows.of(facts).liveMigration(primitive, nodes.getFirst(), nodes.getLast()).forEach(flow -> routes.add(route(flow)));
         }
         routes.removeIf(
                 route -> route.flow().purpose() == Purpose.REMOTE_CONNECTION && running(Stream.of(route.flow().subject())).isEmpty());
@@ -57,16 +60,16 @@ public final class CutFlows {
     public void addEligibleNodes(Primitive primitive) {
         Stream<String> present =
                 after.running().problem().instances(primitive.name()).stream().map(after.placement()::get).filter(Objects::nonNull);
-        Stream.concat(present, facts.flows().places(primitive).stream().map(Node::name)).distinct()
+        Stream.concat(present, Flows.of(facts).places(primitive).stream().map(Node::name)).distinct()
                 .forEach(node -> addInstance(primitive.name(), List.of(node)));
     }
 
     /// Adds the flows of the devices that failed to fence a node.
     public void addFencing(String target, List<String> devices) {
         facts.nodes().find(target).ifPresent(node -> devices.stream().flatMap(name -> facts.fencing().device(name).stream())
-                .forEach(device -> facts.fencePaths().executors(device).stream()
+                .forEach(device -> FencePaths.of(facts).executors(device).stream()
                         .filter(executor -> after.up().contains(executor.name()) && !executor.equals(node))
-                        .forEach(executor -> facts.flows().fencing(executor, device, node).ifPresent(flow -> add(device.name(), flow)))));
+                        .forEach(executor -> Flows.of(facts).fencing(executor, device, node).ifPresent(flow -> add(device.name(), flow)))));
     }
 
     /// Adds the flows of Corosync, SBD and the disks of unmanaged VMs.
@@ -74,13 +77,13 @@ public final class CutFlows {
         List<Node> members = facts.nodes().clusterNodes().stream().filter(outage::works).toList();
         for (int i = 0; i < members.size(); i++) {
             Node node = members.get(i);
-            members.stream().skip(i + 1L).flatMap(peer -> facts.flows().membership(node, peer).stream())
+            members.stream().skip(i + 1L).flatMap(peer -> Flows.of(facts).membership(node, peer).stream())
                     .forEach(flow -> add(node.name(), flow));
-            facts.flows().quorumDevice(node).ifPresent(flow -> add(node.name(), flow));
-            facts.sbd().disks().value().orElse(List.of()).forEach(disk -> add(node.name(), facts.flows().sbd(node, disk)));
+            Flows.of(facts).quorumDevice(node).ifPresent(flow -> add(node.name(), flow));
+            facts.sbd().disks().value().orElse(List.of()).forEach(disk -> add(node.name(), Flows.of(facts).sbd(node, disk)));
         }
         facts.topology().all(VirtualMachine.class).filter(vm -> vm.host().filter(outage::works).isPresent())
-                .forEach(vm -> facts.flows().disks(vm).forEach(flow -> add(vm.name(), flow)));
+                .forEach(vm -> Flows.of(facts).disks(vm).forEach(flow -> add(vm.name(), flow)));
     }
 
     public List<CutFlow> all() {
@@ -92,7 +95,7 @@ public final class CutFlows {
     }
 
     private Route route(Flow flow) {
-        return facts.routes().of(flow, after.placement());
+        return Routes.of(facts).of(flow, after.placement());
     }
 
     private void add(String user, Flow flow) {

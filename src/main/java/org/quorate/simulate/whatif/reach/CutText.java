@@ -1,13 +1,13 @@
 package org.quorate.simulate.whatif.reach;
 
 import java.util.List;
-import org.quorate.analysis.Endpoint;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Flow;
-import org.quorate.analysis.Flow.Purpose;
-import org.quorate.analysis.Outage;
-import org.quorate.analysis.Route;
-import org.quorate.analysis.Unreachable;
+import org.quorate.analysis.paths.Endpoint;
+import org.quorate.analysis.paths.Flow;
+import org.quorate.analysis.paths.Flow.Purpose;
+import org.quorate.analysis.paths.Outage;
+import org.quorate.analysis.paths.Route;
+import org.quorate.analysis.paths.Unreachable;
 import org.quorate.model.Group;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.whatif.event.EventWords;

@@ -5,9 +5,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Flow;
-import org.quorate.analysis.Outage;
-import org.quorate.analysis.Route;
+import org.quorate.analysis.paths.Flow;
+import org.quorate.analysis.paths.Flows;
+import org.quorate.analysis.paths.Outage;
+import org.quorate.analysis.paths.Route;
 import org.quorate.model.Network;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.whatif.state.ClusterCondition;
@@ -32,7 +33,7 @@ public record MissingMonitor(Primitive resource, Flow flow, Optional<String> lev
     }
 
     private static boolean hasPathElsewhere(Facts facts, Reach.User user, ClusterCondition after, Outage outage) {
-        return facts.flows().places(user.primitive()).stream().filter(node -> after.running().node(node.name()).online()).anyMatch(
+        return Flows.of(facts).places(user.primitive()).stream().filter(node -> after.running().node(node.name()).online()).anyMatch(
                 node -> Reach.of(facts).routes(user.name(), node.name(), after.placement()).stream()
                         .allMatch(route -> route.isOpen(outage)));
     }

@@ -14,21 +14,23 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentTrait;
-import org.quorate.analysis.Attachment;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Flow;
-import org.quorate.analysis.Flow.Purpose;
-import org.quorate.analysis.Gap;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Outage;
-import org.quorate.analysis.Part;
-import org.quorate.analysis.PathAssumption;
-import org.quorate.analysis.PathAssumption.Kind;
-import org.quorate.analysis.PortSwitches;
-import org.quorate.analysis.Route;
-import org.quorate.analysis.UncabledQnetd;
-import org.quorate.analysis.addresses.NodeInterfaces;
-import org.quorate.analysis.addresses.Presence;
+import org.quorate.analysis.cabling.UncabledQnetd;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.interfaces.NodeInterfaces;
+import org.quorate.analysis.interfaces.Presence;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.Attachment;
+import org.quorate.analysis.paths.Endpoints;
+import org.quorate.analysis.paths.Flow;
+import org.quorate.analysis.paths.Flow.Purpose;
+import org.quorate.analysis.paths.Flows;
+import org.quorate.analysis.paths.Outage;
+import org.quorate.analysis.paths.PathAssumption;
+import org.quorate.analysis.paths.PathAssumption.Kind;
+import org.quorate.analysis.paths.Route;
+import org.quorate.analysis.paths.Routes;
+import org.quorate.analysis.unknown.Gap;
 import org.quorate.model.ElementId;
 import org.quorate.model.Machine;
 import org.quorate.model.Network;
@@ -104,8 +106,8 @@ public final class PathCaveats {
         Optional<PathAssumption> harmless = UncabledQnetd.in(facts).filter(qnetd -> qnetd.switches().stream().allMatch(outage::works))
                 .map(qnetd -> new PathAssumption(Kind.NO_PORT, qnetd.device().name()));
         return partition.nodes().stream().flatMap(name -> facts.nodes().find(name).stream())
-                .flatMap(node -> facts.flows().quorumDevice(node).stream())
-                .flatMap(flow -> facts.routes().of(flow).state(outage).assumptions().stream())
+                .flatMap(node -> Flows.of(facts).quorumDevice(node).stream())
+                .flatMap(flow -> Routes.of(facts).of(flow).state(outage).assumptions().stream())
                 .allMatch(each -> each.kind() == Kind.ROUTED || harmless.equals(Optional.of(each)));
     }
 
@@ -132,7 +134,7 @@ public final class PathCaveats {
         return parts.flatMap(part -> switch (topology.find(part.element()).orElse(null)) {
             case Machine machine when part.aspect() == Part.Aspect.PORT -> Stream.of(machine.ports().get(part.number() - 1).network());
             case Switch device when part.aspect() == Part.Aspect.WHOLE -> topology.all(Network.class).map(Network::id)
-                    .filter(network -> PortSwitches.carriers(facts, network).contains(device.id()));
+                    .filter(network -> facts.portSwitches().carriers(network).contains(device.id()));
             case Switch device when part.aspect() == Part.Aspect.CABLE -> topology.all(Network.class).map(Network::id)
                     .filter(network -> SiteCables.of(topology).of(network).find(device.id(), part.number()).isPresent());
             case Network network -> Stream.of(network.id());
@@ -182,7 +184,7 @@ public final class PathCaveats {
         Outage outage = condition.outage(facts);
         Map<String, Set<String>> nodesByNetwork = new LinkedHashMap<>();
         for (Node node : facts.nodes().clusterNodes()) {
-            List<Attachment> all = condition.up().contains(node.name()) ? facts.endpoints().of(node).attachments() : List.of();
+            List<Attachment> all = condition.up().contains(node.name()) ? Endpoints.of(facts).of(node).attachments() : List.of();
             if (all.stream().flatMap(each -> each.ports().stream()).anyMatch(port -> !outage.works(port))) {
                 all.stream().filter(each -> each.ports().isEmpty()).flatMap(each -> facts.topology().find(each.network()).stream())
                         .forEach(network -> nodesByNetwork.computeIfAbsent(network.name(), _ -> new LinkedHashSet<>()).add(node.name()));

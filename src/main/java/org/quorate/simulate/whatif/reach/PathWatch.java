@@ -8,13 +8,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.quorate.analysis.Endpoint;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FailureIndex;
-import org.quorate.analysis.Flow;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Outage;
-import org.quorate.analysis.Route;
+import org.quorate.analysis.domains.FailureIndex;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.Endpoint;
+import org.quorate.analysis.paths.Endpoints;
+import org.quorate.analysis.paths.FaultTree;
+import org.quorate.analysis.paths.Flow;
+import org.quorate.analysis.paths.Flows;
+import org.quorate.analysis.paths.Outage;
+import org.quorate.analysis.paths.Route;
+import org.quorate.analysis.paths.Routes;
 import org.quorate.model.Primitive;
 import org.quorate.model.VirtualMachine;
 import org.quorate.simulate.whatif.membership.HostedQnetd;
@@ -46,9 +50,9 @@ public final class PathWatch {
         Map<List<?>, List<Reach.User>> byDestinations = reach.users().stream().filter(user -> !user.example().isEmpty())
                 .collect(Collectors.groupingBy(user -> List.of(user.example().stream().map(PathWatch::farEnds).toList(), cabling(user))));
         byDestinations.values().forEach(users -> groups.add(new Alike(users.stream().map(Reach.User::name).toList(),
-                new FailureIndex<>(facts.faultTree(), routes(users), PathWatch::isCut))));
+                new FailureIndex<>(FaultTree.of(facts), routes(users), PathWatch::isCut))));
         Stream<Endpoint> servers = reach.users().stream().flatMap(user -> user.example().stream()).flatMap(flow -> farEnds(flow).stream());
-        needsPlacement = Stream.concat(servers, facts.nodes().of(Node.Kind.REMOTE).map(facts.endpoints()::of))
+        needsPlacement = Stream.concat(servers, facts.nodes().of(Node.Kind.REMOTE).map(Endpoints.of(facts)::of))
                 .anyMatch(end -> end.resource().isPresent()) || HostedQnetd.of(facts).exists();
     }
 
@@ -64,12 +68,12 @@ public final class PathWatch {
 
     private List<Watched> routes(List<Reach.User> users) {
         List<Watched> routes = new ArrayList<>();
-        users.stream().flatMap(user -> facts.flows().places(user.primitive()).stream()).distinct().forEach(node -> {
-            Optional<Primitive> vm = facts.endpoints().of(node).resource();
-            for (Flow flow : facts.flows().of(users.getFirst().primitive(), node)) {
-                routes.add(new Watched(List.of(node), facts.routes().of(flow)));
-                vm.ifPresent(own -> facts.flows().places(own).forEach(
-                        host -> routes.add(new Watched(List.of(node, host), facts.routes().of(flow, Map.of(own.name(), host.name()))))));
+        users.stream().flatMap(user -> Flows.of(facts).places(user.primitive()).stream()).distinct().forEach(node -> {
+            Optional<Primitive> vm = Endpoints.of(facts).of(node).resource();
+            for (Flow flow : Flows.of(facts).of(users.getFirst().primitive(), node)) {
+                routes.add(new Watched(List.of(node), Routes.of(facts).of(flow)));
+                vm.ifPresent(own -> Flows.of(facts).places(own).forEach(
+                        host -> routes.add(new Watched(List.of(node, host), Routes.of(facts).of(flow, Map.of(own.name(), host.name()))))));
             }
         });
         return routes;

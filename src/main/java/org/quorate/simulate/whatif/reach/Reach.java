@@ -10,14 +10,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.quorate.analysis.CachedRoute;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Flow;
-import org.quorate.analysis.Flow.Purpose;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Remote;
-import org.quorate.analysis.Route;
 import org.quorate.analysis.faults.KnownFaults;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.nodes.Remote;
+import org.quorate.analysis.paths.CachedRoute;
+import org.quorate.analysis.paths.Flow;
+import org.quorate.analysis.paths.Flow.Purpose;
+import org.quorate.analysis.paths.Flows;
+import org.quorate.analysis.paths.Route;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.schedule.Assignment;
 
@@ -74,7 +75,7 @@ public final class Reach {
         Map<String, Remote> remotes = new HashMap<>();
         facts.remotes().forEach(remote -> remotes.putIfAbsent(remote.resource().name(), remote));
         facts.nodes().all().stream().limit(1).forEach(node -> facts.topology().all(Primitive.class)
-                .map(each -> new User(each, Optional.ofNullable(remotes.get(each.name())), facts.flows().of(each, node)))
+                .map(each -> new User(each, Optional.ofNullable(remotes.get(each.name())), Flows.of(facts).of(each, node)))
                 .filter(user -> !user.purposes.isEmpty() || KnownFaults.of(facts).failsSomewhere(user.name()))
                 .forEach(user -> users.putIfAbsent(user.name(), user)));
     }
@@ -114,10 +115,10 @@ public final class Reach {
     }
 
     private List<CachedRoute> build(User user, Node node) {
-        List<Flow> flows = new ArrayList<>(facts.flows().of(user.primitive, node));
+        List<Flow> flows = new ArrayList<>(Flows.of(facts).of(user.primitive, node));
         user.remote.ifPresent(remote -> {
-            flows.add(facts.flows().remoteConnection(node, remote));
-            flows.addAll(facts.flows().sbdOfRemote(remote.node()));
+            flows.add(Flows.of(facts).remoteConnection(node, remote));
+            flows.addAll(Flows.of(facts).sbdOfRemote(remote.node()));
         });
         return flows.stream().map(flow -> new CachedRoute(facts, flow)).toList();
     }

@@ -13,12 +13,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Flow.Purpose;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Outage;
-import org.quorate.analysis.Reconnection;
-import org.quorate.analysis.Route;
+import org.quorate.analysis.failover.Reconnection;
 import org.quorate.analysis.faults.KnownFaults;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.Flow.Purpose;
+import org.quorate.analysis.paths.Flows;
+import org.quorate.analysis.paths.Outage;
+import org.quorate.analysis.paths.Route;
+import org.quorate.analysis.paths.Routes;
 import org.quorate.model.ElementId;
 import org.quorate.model.Operation;
 import org.quorate.model.Primitive;
@@ -177,7 +179,7 @@ public final class ReachStage {
         if (moves && !placed.starts() && facts.resources().find(instance).orElse(null) instanceof Primitive migrating
                 && !refused.getOrDefault(instance, Set.of()).contains(node.name())) {
             placed.before().stream().flatMap(name -> facts.nodes().find(name).stream()).filter(this::isUp)
-                    .flatMap(from -> facts.flows().liveMigration(migrating, from, node).stream()).map(facts.routes()::of)
+                    .flatMap(from -> Flows.of(facts).liveMigration(migrating, from, node).stream()).map(Routes.of(facts)::of)
                     .filter(route -> !route.isOpen(outage)).findFirst().ifPresent(cut -> {
                         restarted.add(instance);
                         explain(migrating, obstacle(migrating, cut));
@@ -296,7 +298,7 @@ public final class ReachStage {
     }
 
     private Stream<Node> eligible(User user) {
-        return facts.flows().places(user.primitive()).stream().filter(node -> isUp(node) && !before.standby().contains(node.name()));
+        return Flows.of(facts).places(user.primitive()).stream().filter(node -> isUp(node) && !before.standby().contains(node.name()));
     }
 
     private boolean isUp(Node node) {

@@ -11,13 +11,18 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.quorate.analysis.Endpoint;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Outage;
-import org.quorate.analysis.Part;
-import org.quorate.analysis.Remote;
-import org.quorate.analysis.Route;
+import org.quorate.analysis.fencing.availability.FenceAvailability;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.nodes.Remote;
+import org.quorate.analysis.paths.Endpoint;
+import org.quorate.analysis.paths.Endpoints;
+import org.quorate.analysis.paths.FaultTree;
+import org.quorate.analysis.paths.Flows;
+import org.quorate.analysis.paths.Outage;
+import org.quorate.analysis.paths.Route;
+import org.quorate.analysis.paths.Routes;
 import org.quorate.model.ElementId;
 import org.quorate.model.VirtualMachine;
 
@@ -45,20 +50,21 @@ public final class RemotesAtRisk {
 
     private RemotesAtRisk(Facts facts) {
         this.facts = facts;
-        diskReaders = facts.nodes().of(Node.Kind.REMOTE).filter(node -> !facts.flows().sbdOfRemote(node).isEmpty()).toList();
-        holders = alike(facts.nodes().clusterNodes().stream(), facts.endpoints()::of);
+        diskReaders = facts.nodes().of(Node.Kind.REMOTE).filter(node -> !Flows.of(facts).sbdOfRemote(node).isEmpty()).toList();
+        holders = alike(facts.nodes().clusterNodes().stream(), Endpoints.of(facts)::of);
         remotes = alike(facts.remotes().stream().filter(remote -> remote.node().kind() == Node.Kind.REMOTE),
-                remote -> facts.endpoints().at(facts.endpoints().of(remote.node()), remote.writtenAddress().orElse(remote.node().name())))
+                remote -> Endpoints.of(facts).at(Endpoints.of(facts).of(remote.node()), remote.writtenAddress().orElse(remote.node()
+                        .name())))
                 .stream().map(this::group).toList();
     }
 
     private CablingGroup group(List<Remote> members) {
-        Outage healthy = facts.faultTree().outage(List.of());
+        Outage healthy = FaultTree.of(facts).outage(List.of());
         BitSet parts = new BitSet();
         holders.forEach(same -> route(same.getFirst(), members.getLast()).used().forEach(parts::set));
         Stream.concat(members.stream().map(Remote::node), holders.stream().map(List::getFirst))
                 .flatMap(node -> Stream.concat(Stream.of(node.element()), node.machine().stream()))
-                .forEach(id -> facts.faultTree().number(Part.of(id)).ifPresent(parts::set));
+                .forEach(id -> FaultTree.of(facts).number(Part.of(id)).ifPresent(parts::set));
         return new CablingGroup(members, parts, !parts.intersects(healthy.numbers()) && !isCut(members.getLast(), healthy));
     }
 
@@ -69,7 +75,7 @@ public final class RemotesAtRisk {
         }
         RemotesAtRisk known = facts.keep(RemotesAtRisk.class, () -> new RemotesAtRisk(facts));
         Set<Node> found = new LinkedHashSet<>();
-        known.diskReaders.stream().filter(node -> !facts.fenceAvailability().keepsUp(node, outage)).forEach(found::add);
+        known.diskReaders.stream().filter(node -> !FenceAvailability.of(facts).keepsUp(node, outage)).forEach(found::add);
         for (CablingGroup cabled : known.remotes) {
             if (cabled.isSafeIn(outage)) {
                 continue;
@@ -101,7 +107,7 @@ public final class RemotesAtRisk {
 
     private Route route(Node holder, Remote remote) {
         return routes.computeIfAbsent(List.of(holder.name(), remote.node().name()),
-                _ -> facts.routes().of(facts.flows().remoteConnection(holder, remote)));
+                _ -> Routes.of(facts).of(Flows.of(facts).remoteConnection(holder, remote)));
     }
 
     private <T> Collection<List<T>> alike(Stream<T> nodes, Function<T, Endpoint> endpoint) {

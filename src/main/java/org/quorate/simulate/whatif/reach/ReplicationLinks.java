@@ -8,12 +8,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.quorate.analysis.CachedRoute;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.NetworkPath;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Outage;
-import org.quorate.analysis.Route;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.CachedRoute;
+import org.quorate.analysis.paths.Flows;
+import org.quorate.analysis.paths.NetworkPath;
+import org.quorate.analysis.paths.Outage;
+import org.quorate.analysis.paths.Route;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.whatif.state.ReplicaState;
 import org.quorate.simulate.whatif.state.Replication;
@@ -56,7 +57,7 @@ record ReplicationLinks(Facts facts, Outage outage, Map<String, String> placemen
 
     /// A guest node whose host is down restarts elsewhere, which cuts no link.
     private boolean reaches(Primitive resource, Node from, Node to) {
-        return facts.flows().replication(resource, from, to).map(flow -> {
+        return Flows.of(facts).replication(resource, from, to).map(flow -> {
             CachedRoute route = facts.keep(CachedRoute.class, flow, () -> new CachedRoute(facts, flow));
             Route placed = route.get(Optional.of(placement));
             NetworkPath path = placed.paths().getFirst();

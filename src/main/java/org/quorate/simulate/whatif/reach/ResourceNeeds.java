@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.quorate.agents.AgentTrait;
 import org.quorate.agents.Asset;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Prerequisite;
+import org.quorate.analysis.agents.Prerequisite;
 import org.quorate.model.Group;
 import org.quorate.model.OrderConstraint;
 import org.quorate.model.Primitive;

@@ -5,10 +5,11 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FailureIndex;
-import org.quorate.analysis.Lazy;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Outage;
+import org.quorate.analysis.domains.FailureIndex;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.FaultTree;
+import org.quorate.analysis.paths.Outage;
+import org.quorate.analysis.work.Lazy;
 import org.quorate.simulate.whatif.membership.Membership;
 import org.quorate.simulate.whatif.outage.Failures;
 import org.quorate.simulate.whatif.state.ClusterCondition;
@@ -26,7 +27,7 @@ public final class RunningPaths {
         this.facts = facts;
         this.running = running;
         reach = Reach.of(facts);
-        disturbed = new Lazy<>(() -> new FailureIndex<>(facts.faultTree(), List.copyOf(reach.users()), this::isDisturbed));
+        disturbed = new Lazy<>(() -> new FailureIndex<>(FaultTree.of(facts), List.copyOf(reach.users()), this::isDisturbed));
     }
 
     /// @param failures in the running cluster

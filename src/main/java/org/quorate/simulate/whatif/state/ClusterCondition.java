@@ -6,9 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Outage;
-import org.quorate.analysis.Part;
-import org.quorate.analysis.Unreachable;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.paths.FaultTree;
+import org.quorate.analysis.paths.Outage;
+import org.quorate.analysis.paths.Unreachable;
 import org.quorate.simulate.quorum.VoteState;
 import org.quorate.simulate.schedule.ClusterState;
 
@@ -102,7 +103,7 @@ public record ClusterCondition(Set<Part> failed, Set<String> down, Set<String> s
     }
 
     public Outage outage(Facts facts) {
-        return facts.faultTree().outage(failed, unreachable);
+        return FaultTree.of(facts).outage(failed, unreachable);
     }
 
     /// What the scheduler calls an instance of the placement.

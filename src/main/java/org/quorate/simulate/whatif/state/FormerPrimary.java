@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.PromotionScores;
+import org.quorate.analysis.replicas.PromotionScores;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.schedule.Assignment;
 import org.quorate.simulate.schedule.ClusterState;

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentTrait;
 import org.quorate.agents.RestartNeed;
-import org.quorate.analysis.ReplicaSet;
+import org.quorate.analysis.replicas.ReplicaSet;
 import org.quorate.model.Replica;
 import org.quorate.model.Score;
 import org.quorate.simulate.schedule.ClusterState;

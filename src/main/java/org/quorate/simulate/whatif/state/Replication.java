@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.ReplicaSet;
+import org.quorate.analysis.replicas.ReplicaSet;
 import org.quorate.simulate.schedule.ClusterState;
 import org.quorate.simulate.whatif.event.Event;
 

@@ -2,8 +2,8 @@ package org.quorate.simulate.whatif.state;
 
 import java.util.List;
 import java.util.Optional;
-import org.quorate.analysis.RemoteWatchdogs;
-import org.quorate.analysis.Verdict;
+import org.quorate.analysis.fencing.SbdFacts;
+import org.quorate.analysis.fencing.availability.Verdict;
 import org.quorate.simulate.quorum.Reason;
 import org.quorate.simulate.whatif.event.Prose;
 import org.quorate.text.Names;
@@ -307,7 +307,7 @@ public sealed interface Warning {
             case RemoteMayReset(List<String> remotes) ->
                     ("Before Pacemaker %s, diskless SBD can reset a remote node that loses its connection, and so stop its resources. "
                             + "This prediction assumes no reset of %s. If the cluster has a later version, specify it in the design.")
-                            .formatted(RemoteWatchdogs.BLIND_SINCE, Names.listed(remotes, Prose.MOST));
+                            .formatted(SbdFacts.BLIND_SINCE, Names.listed(remotes, Prose.MOST));
             case AddressKept(List<String> nodes, List<String> addresses) ->
                     ("Storage fencing does not stop %s, so %s can be up on two nodes. Add power fencing, "
                             + "or a watchdog script such as fence_scsi_check that reboots the node.")

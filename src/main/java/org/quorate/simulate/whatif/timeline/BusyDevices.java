@@ -6,8 +6,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceAvailability.Attempt;
-import org.quorate.analysis.FencingTimes;
+import org.quorate.analysis.fencing.availability.FenceAvailability;
+import org.quorate.analysis.fencing.availability.FenceAvailability.Attempt;
+import org.quorate.analysis.fencing.availability.FencingTimes;
 import org.quorate.simulate.whatif.fencing.FencingPlan;
 import org.quorate.simulate.whatif.fencing.FencingPlan.Duty;
 
@@ -28,7 +29,7 @@ record BusyDevices(Map<String, Long> until) {
             for (Attempt attempt : duty.outlook().failed()) {
                 attempt.devices().stream().filter(name -> lost.contains(placement.getOrDefault(name, "")))
                         .flatMap(name -> facts.fencing().device(name).stream())
-                        .filter(device -> facts.fenceAvailability().isBroken(device, plan.failures().outage()))
+                        .filter(device -> FenceAvailability.of(facts).isBroken(device, plan.failures().outage()))
                         .forEach(device -> until.put(device.name(), planned.typical() + FailingStarts.untilFailure(device, facts)));
             }
         }

@@ -2,11 +2,10 @@ package org.quorate.simulate.whatif.timeline;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.quorate.analysis.Actions;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceAgentTimes;
-import org.quorate.analysis.FenceDevice;
-import org.quorate.analysis.FenceRetries;
+import org.quorate.analysis.fencing.FenceDevice;
+import org.quorate.analysis.fencing.FenceRetries;
+import org.quorate.analysis.resources.Actions;
 import org.quorate.simulate.whatif.placement.Course;
 import org.quorate.simulate.whatif.placement.Turn;
 
@@ -30,7 +29,7 @@ record FailingMonitor(String device, long earliest, long latest) {
     }
 
     private static FailingMonitor of(Facts facts, FenceDevice device, Monitor monitor) {
-        long duration = FenceRetries.of(device, "monitor", FenceAgentTimes.of(facts, device).silence(), monitor.timeout()).millis();
+        long duration = FenceRetries.of(device, "monitor", facts.fenceTimeouts().times(device).silence(), monitor.timeout()).millis();
         return new FailingMonitor(device.name(), duration, monitor.interval() + duration);
     }
 

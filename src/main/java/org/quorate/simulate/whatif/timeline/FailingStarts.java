@@ -4,12 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceAgentTimes;
-import org.quorate.analysis.FenceDevice;
-import org.quorate.analysis.FenceRetries;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Outage;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.fencing.FenceDevice;
+import org.quorate.analysis.fencing.FenceRetries;
+import org.quorate.analysis.fencing.availability.FenceAvailability;
+import org.quorate.analysis.fencing.availability.FencePaths;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.FaultTree;
+import org.quorate.analysis.paths.Outage;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.placement.Course;
 import org.quorate.simulate.whatif.placement.Turn;
@@ -29,24 +31,25 @@ record FailingStarts(List<Start> starts) {
                 .flatMap(fate -> facts.fencing().device(fate.resource()).stream()).toList();
         return new FailingStarts(newlyBroken(moved, facts, course).stream().map(device -> new Start(device.name(),
                 untilFailure(device, facts),
-                facts.fencePaths().executors(device).stream().map(Node::name).filter(node -> isAvailable(node, course)).count())).toList());
+                FencePaths.of(facts).executors(device).stream().map(Node::name).filter(node -> isAvailable(node, course)).count()))
+                .toList());
     }
 
     /// The start of a fence device runs its monitor.
     static long untilFailure(FenceDevice device, Facts facts) {
         long timeout = facts.actions().timeout(device.primitive(), "start").orElseGet(() -> facts.fenceTimeouts().ofAll().millis());
-        return FenceRetries.of(device, "monitor", FenceAgentTimes.of(facts, device).silence(), timeout).millis();
+        return FenceRetries.of(device, "monitor", facts.fenceTimeouts().times(device).silence(), timeout).millis();
     }
 
     /// A device whose hardware failed in an earlier step has been tried on all nodes.
     static List<FenceDevice> newlyBroken(List<FenceDevice> devices, Facts facts, Course course) {
         List<FenceDevice> broken = new ArrayList<>(devices);
-        broken.removeIf(device -> !facts.fenceAvailability().isBroken(device, course.plan().failures().outage()));
+        broken.removeIf(device -> !FenceAvailability.of(facts).isBroken(device, course.plan().failures().outage()));
         List<Part> earlier = course.before().failed().stream().filter(part -> !course.events().contains(new Event.Fail(part))
                 && !course.events().contains(new Event.Crash(part, Optional.empty()))).toList();
         if (!earlier.isEmpty()) {
-            Outage before = facts.faultTree().outage(earlier);
-            broken.removeIf(device -> facts.fenceAvailability().isBroken(device, before));
+            Outage before = FaultTree.of(facts).outage(earlier);
+            broken.removeIf(device -> FenceAvailability.of(facts).isBroken(device, before));
         }
         return broken;
     }

@@ -6,8 +6,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.quorate.analysis.FenceAgent;
-import org.quorate.analysis.Fencing;
+import org.quorate.analysis.fencing.FenceAgent;
+import org.quorate.analysis.fencing.Fencing;
 import org.quorate.simulate.whatif.fencing.FencingOrder;
 
 /// When each node's turn comes to be fenced: one after the other, or at the same time as far as the devices allow it. A watchdog is waited for by

@@ -6,14 +6,15 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.quorate.analysis.Durations;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceAvailability.Attempt;
-import org.quorate.analysis.FenceAvailability.Outlook;
-import org.quorate.analysis.FenceDelays;
-import org.quorate.analysis.FenceDevice;
-import org.quorate.analysis.FencingTimes;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.fencing.FenceDevice;
+import org.quorate.analysis.fencing.availability.FenceAvailability;
+import org.quorate.analysis.fencing.availability.FenceAvailability.Attempt;
+import org.quorate.analysis.fencing.availability.FenceAvailability.Outlook;
+import org.quorate.analysis.fencing.availability.FenceDelays;
+import org.quorate.analysis.fencing.availability.FencingTimes;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.values.Durations;
 import org.quorate.model.ElementId;
 import org.quorate.model.FencingLevel;
 import org.quorate.simulate.whatif.event.Prose;
@@ -81,8 +82,8 @@ public final class FencingSteps {
     private Delay delay(Duty duty, FencingPlan plan) {
         Node target = duty.target();
         List<FenceDevice> devices = duty.outlook().devices().stream().flatMap(name -> facts.fencing().device(name).stream()).toList();
-        long base = devices.stream().mapToLong(device -> facts.fenceDelays().base(device, target.name())).max().orElse(0);
-        long most = Math.max(base, devices.stream().mapToLong(facts.fenceDelays()::max).max().orElse(0));
+        long base = devices.stream().mapToLong(device -> FenceDelays.of(facts).base(device, target.name())).max().orElse(0);
+        long most = Math.max(base, devices.stream().mapToLong(FenceDelays.of(facts)::max).max().orElse(0));
         int shooters = plan.winner().stream().map(winner -> plan.membership().partitions().get(winner).cardinality()).findFirst().orElse(0);
         long priority = target.isClusterNode() ? new Race(facts).priorityDelay(target, shooters, plan.failures().condition().running()) : 0;
         String names = Stream.of("pcmk_delay_base", "delay").filter(name -> devices.stream().anyMatch(device -> FenceDelays.isSet(device, name)))
@@ -158,7 +159,7 @@ public final class FencingSteps {
     }
 
     private String openOrder(String node) {
-        return facts.nodes().find(node).filter(found -> found.kind() != Node.Kind.GUEST).map(facts.fenceAvailability()::unordered)
+        return facts.nodes().find(node).filter(found -> found.kind() != Node.Kind.GUEST).map(FenceAvailability.of(facts)::unordered)
                 .filter(devices -> !devices.isEmpty())
                 .map(devices -> "; without fencing levels, Pacemaker may use any of %s first".formatted(Names.listed(devices, Prose.MOST))).orElse("");
     }

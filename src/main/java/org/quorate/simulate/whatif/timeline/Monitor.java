@@ -1,10 +1,10 @@
 package org.quorate.simulate.whatif.timeline;
 
 import java.util.Optional;
-import org.quorate.analysis.Actions;
-import org.quorate.analysis.Durations;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Reconnection;
+import org.quorate.analysis.failover.Reconnection;
+import org.quorate.analysis.resources.Actions;
+import org.quorate.analysis.values.Durations;
 import org.quorate.model.Operation;
 import org.quorate.model.Primitive;
 

@@ -13,11 +13,12 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.quorate.analysis.Durations;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Totem;
-import org.quorate.analysis.quorum.QdeviceTimes;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.Members;
+import org.quorate.analysis.values.Durations;
+import org.quorate.analysis.votes.QdeviceTimes;
+import org.quorate.analysis.votes.Totem;
 import org.quorate.model.ElementId;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.whatif.event.Event;
@@ -212,8 +213,8 @@ final class NoticingSteps {
     /// Whether a lost cluster node can no longer reach qnetd. Such a node closes no connection.
     private boolean losesQnetdClient(Course course) {
         FencingPlan plan = course.plan();
-        BitSet lost = facts.members().numbers(plan.lost().stream().map(Node::name).filter(course.before().up()::contains).toList());
-        lost.andNot(facts.members().toQnetd(plan.membership().up(), plan.failures().outage(), Optional.empty()));
+        BitSet lost = Members.of(facts).numbers(plan.lost().stream().map(Node::name).filter(course.before().up()::contains).toList());
+        lost.andNot(Members.of(facts).toQnetd(plan.membership().up(), plan.failures().outage(), Optional.empty()));
         return !lost.isEmpty();
     }
 

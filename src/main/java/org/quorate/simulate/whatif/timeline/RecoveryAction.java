@@ -33,7 +33,7 @@ record RecoveryAction(Deed deed, Primitive primitive, Fate fate, Awaits awaits, 
         BOOT,
         PROMOTE;
 
-        /// Returns its name in [org.quorate.analysis.OperationTimes].
+        /// Returns its name in [org.quorate.analysis.operations.OperationTimes].
         String action() {
             return this == MIGRATE ? "migrate_to" : name().toLowerCase(Locale.ROOT);
         }

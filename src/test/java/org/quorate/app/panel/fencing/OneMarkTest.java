@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FencingMatrix;
+import org.quorate.analysis.fencing.availability.FencingMatrix;
 import org.quorate.app.TestWindow;
 import org.quorate.app.widget.finding.Mark;
 import org.quorate.compose.fencing.Coverage;

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.Designs;
 import org.quorate.FixedDesigns;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.simulate.Placement;
 
 class StackViewTest {

@@ -5,7 +5,7 @@ import static org.quorate.rules.ExpectedProblem.on;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
-import org.quorate.analysis.FenceLogin;
+import org.quorate.analysis.fencing.FenceLogin;
 import org.quorate.model.Network;
 import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;

@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.Designs;
+import org.quorate.analysis.fencing.availability.FencingMatrix;
 import org.quorate.finding.Severity;
 import org.quorate.rules.MissingData;
 import org.quorate.rules.RuleVerdict;
@@ -24,7 +25,7 @@ class Fen57TargetsByTheirIdTest {
     void namesDoNotDo() {
         RuleVerdict.of(rule, by("fence_pve"))
                 .finds(on("f").stating("node1", "node2", "fence_pve"));
-        assertThat(by("fence_pve").facts().fencingMatrix().byDevice().flatMap(row -> row.ways().stream())).isNotEmpty()
+        assertThat(FencingMatrix.of(by("fence_pve").facts()).byDevice().flatMap(row -> row.ways().stream())).isNotEmpty()
                 .noneMatch(way -> way.verdict().isPossible());
     }
 

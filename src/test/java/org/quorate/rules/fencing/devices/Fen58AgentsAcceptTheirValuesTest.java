@@ -11,6 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.Designs;
 import org.quorate.RealTool;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.fencing.availability.FencingMatrix;
 import org.quorate.rules.RuleVerdict;
 
 class Fen58AgentsAcceptTheirValuesTest {
@@ -24,7 +25,7 @@ class Fen58AgentsAcceptTheirValuesTest {
                 "--" + name.replace('_', '-') + "=" + value).exit();
         Facts facts = device().param("f", name, value).facts();
         assertThat(rule.check(facts)).hasSize(exit == 0 ? 0 : 1);
-        assertThat(facts.fencingMatrix().byDevice().flatMap(row -> row.ways().stream()).map(way -> way.verdict().isPossible()))
+        assertThat(FencingMatrix.of(facts).byDevice().flatMap(row -> row.ways().stream()).map(way -> way.verdict().isPossible()))
                 .containsExactly(exit == 0);
     }
 

@@ -5,6 +5,7 @@ import static org.quorate.rules.ExpectedProblem.on;
 
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
+import org.quorate.analysis.fencing.availability.FencingMatrix;
 import org.quorate.rules.RuleVerdict;
 
 class Fen52SbdRunsTest {
@@ -18,7 +19,7 @@ class Fen52SbdRunsTest {
     @Test
     void nobodyReadsTheMessages() {
         RuleVerdict.of(rule, found("false")).finds(on("s").ofCase("not-running")).about("s");
-        assertThat(found("false").facts().fencingMatrix().byDevice()).noneMatch(row -> row.verdict().isPossible());
+        assertThat(FencingMatrix.of(found("false").facts()).byDevice()).noneMatch(row -> row.verdict().isPossible());
     }
 
     @Test

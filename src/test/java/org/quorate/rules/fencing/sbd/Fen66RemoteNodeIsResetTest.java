@@ -1,12 +1,12 @@
 package org.quorate.rules.fencing.sbd;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.quorate.analysis.CabledDesigns.design;
+import static org.quorate.analysis.paths.CabledDesigns.design;
 import static org.quorate.rules.ExpectedProblem.on;
 
 import org.junit.jupiter.api.Test;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.RemoteWatchdogs;
+import org.quorate.analysis.fencing.SbdFacts;
 import org.quorate.model.Design;
 import org.quorate.rules.RuleVerdict;
 
@@ -40,6 +40,6 @@ class Fen66RemoteNodeIsResetTest {
     void anUnknownVersionIsNamedAsAnAssumption() {
         Design design = design("remote-sbd", "pcmk_host_list: r1", "pcmk_host_list: other", "design: {pacemaker: 2.1.8}", "");
         assertThat(new Fen66RemoteNodeIsReset().check(Facts.of(design.topology())).flatMap(problem -> problem.because().stream()))
-                .anyMatch(reason -> reason.contains(RemoteWatchdogs.BLIND_SINCE));
+                .anyMatch(reason -> reason.contains(SbdFacts.BLIND_SINCE));
     }
 }

@@ -6,7 +6,7 @@ import static org.quorate.rules.ExpectedProblem.on;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.rules.RuleVerdict;
 
 class Rem29NotARemoteInsideAVmTest {

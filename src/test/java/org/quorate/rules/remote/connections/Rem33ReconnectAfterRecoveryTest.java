@@ -1,7 +1,7 @@
 package org.quorate.rules.remote.connections;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.quorate.analysis.CabledDesigns.design;
+import static org.quorate.analysis.paths.CabledDesigns.design;
 import static org.quorate.rules.ExpectedProblem.on;
 
 import org.junit.jupiter.api.Test;

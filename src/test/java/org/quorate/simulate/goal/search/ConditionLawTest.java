@@ -21,7 +21,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.ProofSize;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.paths.FaultTree;
 import org.quorate.designfile.DesignFile;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
@@ -240,6 +241,6 @@ class ConditionLawTest {
             return true;
         }
         List<Part> avoided = cell.conditions().stream().flatMap(each -> each.avoided().stream()).map(Part::of).toList();
-        return answer.value().filter(Facts.of(topology).faultTree().outage(avoided)::works).isPresent();
+        return answer.value().filter(FaultTree.of(Facts.of(topology)).outage(avoided)::works).isPresent();
     }
 }

@@ -10,9 +10,10 @@ import java.util.Optional;
 import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Outage;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.FaultTree;
+import org.quorate.analysis.paths.Outage;
 import org.quorate.model.Element;
 import org.quorate.model.FailureKind;
 import org.quorate.model.Host;
@@ -99,7 +100,7 @@ final class EveryFailure {
     }
 
     private List<Event> returns(List<Event> failure) {
-        Outage outage = facts.faultTree().outage(FailureList.parts(failure));
+        Outage outage = FaultTree.of(facts).outage(FailureList.parts(failure));
         Stream<Part> machines = facts.nodes().clusterNodes().stream().filter(node -> !outage.works(node)).map(EveryFailure::machine);
         return Stream.concat(FailureList.parts(failure).stream(), machines).distinct().<Event>map(Event.Return::new).toList();
     }
@@ -169,6 +170,6 @@ final class EveryFailure {
     }
 
     private Stream<Part> parts(Part.Aspect aspect) {
-        return facts.faultTree().parts().stream().filter(part -> part.aspect() == aspect);
+        return FaultTree.of(facts).parts().stream().filter(part -> part.aspect() == aspect);
     }
 }

@@ -12,7 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.capacity.Capacity;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.designfile.DesignText;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
@@ -157,7 +158,7 @@ class OverloadsTest {
             for (GoalFailure failure : failures.in(state.condition()).toList()) {
                 Map<String, String> placement = context.whatIf().next(state.condition(), failure.events()).after().placement();
                 for (Node node : facts.nodes().clusterNodes()) {
-                    assertThat(facts.capacity().vms().filter(vm -> node.name().equals(placement.get(vm.name()))))
+                    assertThat(Capacity.of(facts).vms().filter(vm -> node.name().equals(placement.get(vm.name()))))
                             .as("%s, %s", state.steps(), failure.name())
                             .hasSizeLessThanOrEqualTo(spread.mostVms(node, hosts - hosts / 2) + (state.steps().isEmpty() ? 0 : 1));
                 }

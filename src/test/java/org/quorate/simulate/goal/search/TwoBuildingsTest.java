@@ -12,7 +12,7 @@ import org.quorate.Designs;
 import org.quorate.advice.Advice;
 import org.quorate.advice.Advise;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Gap;
+import org.quorate.analysis.unknown.Gap;
 import org.quorate.drawing.goals.GoalOverview;
 import org.quorate.model.Design;
 import org.quorate.model.FailureKind;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.quorate.analysis.CabledDesigns;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.paths.CabledDesigns;
 import org.quorate.model.Design;
 import org.quorate.simulate.whatif.Play;
 

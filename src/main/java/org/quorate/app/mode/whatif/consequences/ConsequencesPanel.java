@@ -13,7 +13,7 @@ import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
-import org.quorate.analysis.Gap;
+import org.quorate.analysis.unknown.Gap;
 import org.quorate.app.mode.whatif.play.DoubtNote;
 import org.quorate.app.mode.whatif.play.Playthrough;
 import org.quorate.app.shell.Panel;

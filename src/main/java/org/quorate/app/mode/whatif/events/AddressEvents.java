@@ -11,9 +11,10 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Flow;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Unreachable;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.Flow;
+import org.quorate.analysis.paths.Flows;
+import org.quorate.analysis.paths.Unreachable;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.schedule.Assignment;
 import org.quorate.simulate.whatif.event.Event;
@@ -33,11 +34,12 @@ final class AddressEvents {
                 .forEach((instance, node) -> places.computeIfAbsent(Assignment.resource(instance), _ -> new TreeSet<>()).add(node));
         places.forEach((name, nodes) -> {
             if (facts.resources().find(name).orElse(null) instanceof Primitive resource) {
-                facts.nodes().find(nodes.iterator().next()).stream().flatMap(node -> facts.flows().of(resource, node).stream())
+                facts.nodes().find(nodes.iterator().next()).stream().flatMap(node -> Flows.of(facts).of(resource, node).stream())
                         .filter(flow -> flow.purpose() != Flow.Purpose.CLIENTS).forEach(flow -> add(flow, nodes));
             }
         });
-        facts.nodes().clusterNodes().stream().findFirst().flatMap(facts.flows()::quorumDevice).ifPresent(flow -> add(flow, condition.up()));
+        facts.nodes().clusterNodes().stream().findFirst().flatMap(Flows.of(facts)::quorumDevice).ifPresent(flow -> add(flow, condition
+                .up()));
     }
 
     private void add(Flow flow, Set<String> nodes) {

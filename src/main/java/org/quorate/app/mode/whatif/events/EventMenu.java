@@ -11,7 +11,8 @@ import javafx.scene.control.Menu;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 import javafx.scene.layout.Region;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.paths.FaultTree;
 import org.quorate.app.dialog.Dialogs;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.document.UsualFailure;
@@ -80,7 +81,7 @@ public final class EventMenu {
 
     /// The same for an object or one of its cables.
     public Optional<Event> clicked(Part part) {
-        if (session.facts().faultTree().number(part).isEmpty()) {
+        if (FaultTree.of(session.facts()).number(part).isEmpty()) {
             return Optional.empty();
         }
         Set<Part> failed = condition.get().map(ClusterCondition::failed).orElse(Set.of());

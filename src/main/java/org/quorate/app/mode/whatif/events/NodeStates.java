@@ -1,8 +1,8 @@
 package org.quorate.app.mode.whatif.events;
 
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.model.Element;
 import org.quorate.simulate.whatif.state.ClusterCondition;
 

@@ -10,8 +10,9 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.FaultTree;
 import org.quorate.app.mode.whatif.events.EventChoice.Play;
 import org.quorate.app.mode.whatif.events.EventChoice.Several;
 import org.quorate.layout.BoxId;
@@ -57,7 +58,7 @@ final class PlannedEvents {
         nodes(all, "Maintenance", node -> states.isUp(node) && !states.isInMaintenance(node), node -> new Event.Maintenance(node.name(), true));
         nodes(all, "End maintenance", states::isInMaintenance, node -> new Event.Maintenance(node.name(), false));
         nodes(all, "Clean shutdown", node -> node.isClusterNode() && states.isUp(node), node -> new Event.Shutdown(Part.of(node.element())));
-        several(all, "Fail cloud API", facts.faultTree().cloudApis().stream().filter(api -> !states.hasFailed(api))
+        several(all, "Fail cloud API", FaultTree.of(facts).cloudApis().stream().filter(api -> !states.hasFailed(api))
                 .map(api -> (EventChoice) new Play(words.of(api), new Event.Fail(api))).toList());
         several(all, "Fail switch", failures(facts.topology().all(Switch.class)));
         several(all, "Fail site link", failures(facts.topology().all(SiteLink.class)));
@@ -184,7 +185,7 @@ final class PlannedEvents {
     List<EventChoice> of(ElementId element) {
         List<EventChoice> all = new ArrayList<>();
         Part whole = Part.of(element);
-        List<Part> parts = facts.faultTree().parts().stream().filter(part -> part.element().equals(element) && part.canFail()).toList();
+        List<Part> parts = FaultTree.of(facts).parts().stream().filter(part -> part.element().equals(element) && part.canFail()).toList();
         if (parts.contains(whole) && !states.hasFailed(whole)) {
             all.add(new Play(facts.nodes().role(element).isManaged() ? "Destroy" : "Fail", new Event.Fail(whole)));
         }

@@ -11,7 +11,7 @@ import javafx.scene.control.ToggleGroup;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.GridPane;
 import javafx.scene.layout.VBox;
-import org.quorate.analysis.FailureDomain;
+import org.quorate.analysis.domains.FailureDomain;
 import org.quorate.app.widget.control.ShortNames;
 import org.quorate.text.Abbreviations;
 import org.quorate.text.Names;

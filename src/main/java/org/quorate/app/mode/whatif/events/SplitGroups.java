@@ -8,8 +8,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FailureDomain;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.domains.FailureDomain;
+import org.quorate.analysis.domains.FailureDomains;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.text.Count;
 
@@ -59,7 +60,7 @@ final class SplitGroups {
     }
 
     private List<Set<String>> places(FailureDomain.Kind kind) {
-        return facts.failureDomains().of(kind).map(domain -> {
+        return FailureDomains.of(facts).of(kind).map(domain -> {
             Set<String> within = new LinkedHashSet<>();
             facts.nodes().clusterNodes().stream().filter(node -> node.machine().filter(domain.machines()::contains).isPresent()).map(Node::name).forEach(within::add);
             return within;

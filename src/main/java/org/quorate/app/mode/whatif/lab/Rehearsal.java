@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import javafx.util.Subscription;
 import org.jspecify.annotations.Nullable;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.hardware.Part;
 import org.quorate.app.dialog.Dialogs;
 import org.quorate.app.mode.whatif.events.EventMenu;
 import org.quorate.app.shell.WindowFrame;

@@ -24,7 +24,7 @@ import org.quorate.agents.Parameter;
 import org.quorate.agents.ParameterLabels;
 import org.quorate.agents.ParameterType;
 import org.quorate.agents.Releases;
-import org.quorate.analysis.AgentDemand;
+import org.quorate.analysis.agents.AgentDemand;
 import org.quorate.app.panel.inspector.editor.Changes;
 import org.quorate.app.panel.inspector.editor.Editor;
 import org.quorate.app.panel.inspector.editor.EditorType;

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.quorate.agents.Parameter;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.app.panel.inspector.editor.Codec;
 import org.quorate.app.panel.inspector.editor.Controls;
 import org.quorate.app.panel.inspector.editor.EditorType;

@@ -11,7 +11,7 @@ import javafx.scene.control.ToggleGroup;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Route;
+import org.quorate.analysis.paths.Route;
 import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
 import org.quorate.app.document.GoalTask;

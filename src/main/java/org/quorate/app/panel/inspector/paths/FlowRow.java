@@ -8,14 +8,14 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.quorate.analysis.Endpoint;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FaultTree;
-import org.quorate.analysis.Flow;
-import org.quorate.analysis.Outage;
-import org.quorate.analysis.Part;
-import org.quorate.analysis.PathAssumption;
-import org.quorate.analysis.Route;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.paths.Endpoint;
+import org.quorate.analysis.paths.FaultTree;
+import org.quorate.analysis.paths.Flow;
+import org.quorate.analysis.paths.Outage;
+import org.quorate.analysis.paths.PathAssumption;
+import org.quorate.analysis.paths.Route;
 import org.quorate.drawing.state.PathTrace;
 import org.quorate.model.Element;
 import org.quorate.model.Network;
@@ -63,9 +63,9 @@ record FlowRow(String title, String ends, Route.Status status, List<String> cuts
 
     /// Folds the flows that have one subject, then the subjects that have the same paths.
     static List<FlowRow> of(Element element, Facts facts) {
-        Outage none = facts.faultTree().outage(Set.of(), Set.of());
+        Outage none = FaultTree.of(facts).outage(Set.of(), Set.of());
         Map<List<Object>, List<Assessed>> bySubject =
-                new NeededFlows(facts).of(element).stream().map(route -> Assessed.of(route, none, facts.faultTree()))
+                new NeededFlows(facts).of(element).stream().map(route -> Assessed.of(route, none, FaultTree.of(facts)))
                         .collect(Collectors.groupingBy(Assessed::subjectKey, LinkedHashMap::new, Collectors.toList()));
         Map<List<List<Object>>, List<Assessed>> byPaths = new LinkedHashMap<>();
         for (List<Assessed> flows : bySubject.values()) {
@@ -88,7 +88,7 @@ record FlowRow(String title, String ends, Route.Status status, List<String> cuts
     }
 
     private static boolean cutsEvery(Part part, List<Assessed> all, Facts facts) {
-        Outage outage = facts.faultTree().outage(List.of(part));
+        Outage outage = FaultTree.of(facts).outage(List.of(part));
         return all.stream().noneMatch(each -> each.route().isOpen(outage));
     }
 

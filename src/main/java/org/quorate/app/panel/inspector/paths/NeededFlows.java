@@ -10,10 +10,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceDevice;
-import org.quorate.analysis.Flow;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Route;
+import org.quorate.analysis.fencing.FenceDevice;
+import org.quorate.analysis.fencing.availability.FencePaths;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.Flow;
+import org.quorate.analysis.paths.Flows;
+import org.quorate.analysis.paths.Route;
+import org.quorate.analysis.paths.Routes;
 import org.quorate.app.panel.explain.WhyQuestion;
 import org.quorate.model.Element;
 import org.quorate.model.Primitive;
@@ -49,17 +52,17 @@ final class NeededFlows {
         WhyQuestion.resourceOf(List.of(element), facts).flatMap(facts.resources()::find)
                 .ifPresent(resource -> withPrerequisites(resource).flatMap(this::ofPrimitive).forEach(flows::add));
         if (element instanceof VirtualMachine vm) {
-            flows.addAll(facts.flows().disks(vm));
+            flows.addAll(Flows.of(facts).disks(vm));
         }
-        return flows.stream().sorted(Comparator.comparing(Flow::purpose)).map(flow -> facts.routes().of(flow, placement)).toList();
+        return flows.stream().sorted(Comparator.comparing(Flow::purpose)).map(flow -> Routes.of(facts).of(flow, placement)).toList();
     }
 
     private Stream<Flow> ofNode(Node node) {
         Stream<Flow> ofResources = placement.entrySet().stream().filter(each -> each.getValue().equals(node.name()))
                 .flatMap(each -> facts.resources().find(Assignment.resource(each.getKey())).stream())
-                .flatMap(facts.resources()::primitives).flatMap(resource -> facts.flows().of(resource, node).stream());
+                .flatMap(facts.resources()::primitives).flatMap(resource -> Flows.of(facts).of(resource, node).stream());
         Optional<String> holder = carrier(node).map(resource -> placement.get(resource.name()));
-        Stream<Flow> own = facts.flows().of(node).stream().filter(flow -> switch (flow.purpose()) {
+        Stream<Flow> own = Flows.of(facts).of(node).stream().filter(flow -> switch (flow.purpose()) {
             case REMOTE_CONNECTION -> holder.map(flow.source().name()::equals).orElse(true);
             case FENCING -> !flow.source().name().equals(node.name());
             default -> true;
@@ -85,13 +88,13 @@ final class NeededFlows {
         List<Node> nodes = nodes(resource);
         List<Flow> flows = new ArrayList<>();
         for (Node node : nodes) {
-            flows.addAll(facts.flows().of(resource, node));
+            flows.addAll(Flows.of(facts).of(resource, node));
             // the disks of the VM in which it runs
-            facts.topology().find(node.machine(), VirtualMachine.class).ifPresent(vm -> flows.addAll(facts.flows().disks(vm)));
+            facts.topology().find(node.machine(), VirtualMachine.class).ifPresent(vm -> flows.addAll(Flows.of(facts).disks(vm)));
             carrier(node).filter(_ -> node.kind() == Node.Kind.GUEST)
-                    .ifPresent(vm -> nodes(vm).forEach(host -> flows.addAll(facts.flows().of(vm, host))));
+                    .ifPresent(vm -> nodes(vm).forEach(host -> flows.addAll(Flows.of(facts).of(vm, host))));
         }
-        nodes.stream().findFirst().ifPresent(node -> flows.addAll(facts.flows().toPeers(resource, node)));
+        nodes.stream().findFirst().ifPresent(node -> flows.addAll(Flows.of(facts).toPeers(resource, node)));
         if (nodes.size() == 1) {
             ofNode(nodes.getFirst()).filter(flow -> flow.purpose() == Flow.Purpose.REMOTE_CONNECTION).forEach(flows::add);
         }
@@ -99,10 +102,10 @@ final class NeededFlows {
     }
 
     private Stream<Flow> ofDevice(FenceDevice device) {
-        List<Node> executors = facts.fencePaths().executors(device);
+        List<Node> executors = FencePaths.of(facts).executors(device);
         return facts.nodes().all().stream().filter(target -> device.reach(target.name()) != FenceDevice.Reach.NO)
                 .flatMap(target -> executors.stream().filter(executor -> !executor.equals(target))
-                        .flatMap(executor -> facts.flows().fencing(executor, device, target).stream()));
+                        .flatMap(executor -> Flows.of(facts).fencing(executor, device, target).stream()));
     }
 
     /// Returns the nodes that run a resource. For a stopped one, returns the first node that may run it.

@@ -2,7 +2,7 @@ package org.quorate.app.view.canvas.gesture;
 
 import java.util.List;
 import java.util.Optional;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.hardware.Part;
 import org.quorate.app.document.OwnStep;
 import org.quorate.app.view.canvas.state.CableHits;
 import org.quorate.app.view.canvas.state.CanvasModel;

@@ -1,7 +1,7 @@
 package org.quorate.app.view.canvas.state;
 
 import java.util.Optional;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.hardware.Part;
 import org.quorate.drawing.scene.Link;
 import org.quorate.drawing.scene.Statement;
 import org.quorate.drawing.scene.ZoomedArrangement;

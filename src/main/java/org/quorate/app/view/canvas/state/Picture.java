@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.drawing.scene.ZoomedArrangement;
 import org.quorate.drawing.shape.View;
 import org.quorate.layout.Arrangement;

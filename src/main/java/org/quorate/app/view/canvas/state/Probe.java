@@ -1,7 +1,7 @@
 package org.quorate.app.view.canvas.state;
 
 import java.util.Optional;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.hardware.Part;
 import org.quorate.drawing.scene.Prospect;
 import org.quorate.layout.BoxId;
 import org.quorate.model.ElementId;

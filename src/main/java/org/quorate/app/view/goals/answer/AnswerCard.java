@@ -21,7 +21,8 @@ import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.VBox;
 import org.quorate.agents.AgentCatalogue;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.paths.Endpoints;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.panel.inspector.editor.Editor;
 import org.quorate.app.panel.inspector.editor.EditorType;
@@ -194,7 +195,7 @@ final class AnswerCard extends VBox {
         }
         List<VirtualMachine> hosted = chosen.stream().map(FactField::object).filter(VirtualMachine.class::isInstance)
                 .map(VirtualMachine.class::cast).filter(vm -> vm.host().isPresent())
-                .filter(vm -> !session.facts().endpoints().isManagedVm(Part.of(vm.id()))).toList();
+                .filter(vm -> !Endpoints.of(session.facts()).isManagedVm(Part.of(vm.id()))).toList();
         if (hosted.size() == chosen.size()) {
             creations.getChildren().add(link("answer-local", "On local disks", () -> {
                 hosted.forEach(vm -> earlier.add(Edit.of("Set storage of " + vm.name(), design -> DiskAnswers.local(design, vm))));

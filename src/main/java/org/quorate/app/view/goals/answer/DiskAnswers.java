@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.StorageUse;
+import org.quorate.analysis.paths.StorageUse;
 import org.quorate.compose.Fresh;
 import org.quorate.model.Design;
 import org.quorate.model.Element;

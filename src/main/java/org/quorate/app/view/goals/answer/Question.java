@@ -1,7 +1,7 @@
 package org.quorate.app.view.goals.answer;
 
 import java.util.List;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.hardware.Part;
 import org.quorate.simulate.goal.Assumption;
 import org.quorate.simulate.goal.MissingFact;
 

@@ -7,9 +7,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
-import org.quorate.analysis.Part;
-import org.quorate.analysis.StorageUse;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.paths.Endpoints;
+import org.quorate.analysis.paths.StorageUse;
 import org.quorate.model.FailureKind;
 import org.quorate.model.Host;
 import org.quorate.model.Rack;
@@ -61,7 +62,7 @@ record UnstatedFacts(Facts facts) {
     private Stream<Question> ofNode(Node node, FailureKind kind) {
         Optional<VirtualMachine> vm = facts.topology().find(node.machine(), VirtualMachine.class);
         if (vm.isPresent() && vm.get().host().isEmpty()) {
-            boolean isPlaced = vm.get().isInZone() || facts.endpoints().of(node).resource().isPresent();
+            boolean isPlaced = vm.get().isInZone() || Endpoints.of(facts).of(node).resource().isPresent();
             return isPlaced ? Stream.empty() : Stream.of(question(MissingFact.HYPERVISOR, Part.of(vm.get().id())));
         }
         if (node.machine().isEmpty()) {

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.FixedDesigns;
 import org.quorate.advice.Proposal;
-import org.quorate.analysis.CabledDesigns;
+import org.quorate.analysis.paths.CabledDesigns;
 import org.quorate.analysis.Facts;
 import org.quorate.app.mode.whatif.consequences.Row.Fold;
 import org.quorate.app.mode.whatif.consequences.Row.Instance;

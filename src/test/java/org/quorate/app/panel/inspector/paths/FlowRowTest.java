@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.quorate.analysis.CabledDesigns;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.PathAssumption;
-import org.quorate.analysis.Route;
+import org.quorate.analysis.paths.CabledDesigns;
+import org.quorate.analysis.paths.PathAssumption;
+import org.quorate.analysis.paths.Route;
 
 class FlowRowTest {
 

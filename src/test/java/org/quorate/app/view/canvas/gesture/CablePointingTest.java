@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.hardware.Part;
 import org.quorate.app.view.canvas.state.LitPaths;
 import org.quorate.app.view.canvas.state.ProbeTarget;
 import org.quorate.compose.Offer;

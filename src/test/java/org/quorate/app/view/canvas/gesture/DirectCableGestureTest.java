@@ -9,7 +9,8 @@ import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
-import org.quorate.analysis.Part;
+import org.quorate.analysis.hardware.Part;
+import org.quorate.analysis.paths.Links;
 import org.quorate.app.TestWindow;
 import org.quorate.app.view.canvas.state.ProbeTarget;
 import org.quorate.compose.Offer;
@@ -70,8 +71,8 @@ class DirectCableGestureTest {
         room.answer(0);
 
         assertThat(room.model.session().steps()).containsExactly("Cable ctl1 to ctl2");
-        assertThat(room.model.session().facts().links().network(0)).contains(room.id(Network.class, "lan"));
-        assertThat(room.model.session().facts().links().network(1)).contains(room.id(Network.class, "ring1"));
+        assertThat(Links.of(room.model.session().facts()).network(0)).contains(room.id(Network.class, "lan"));
+        assertThat(Links.of(room.model.session().facts()).network(1)).contains(room.id(Network.class, "ring1"));
         assertThat(room.get(ClusterNode.class, "ctl2").addresses()).containsExactly("10.0.0.2", "10.0.1.2");
 
         assertThat(drawCable(room, "ctl2", "ctl1")).first().asString().contains("Corosync link 2");

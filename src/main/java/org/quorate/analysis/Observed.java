@@ -1,5 +1,0 @@
-package org.quorate.analysis;
-
-/// How the running cluster of a topology was seen to stand. No rule judges by it, and only the scheduler can read it.
-public interface Observed {
-}
