@@ -53,7 +53,10 @@ public final class Addresses {
                 ADDRESS_PARAMETERS.forEach(name -> primitive.parameter(name).ifPresent(used::add));
                 primitive.meta("remote-addr").ifPresent(used::add);
             }
-            case Template template -> ADDRESS_PARAMETERS.forEach(name -> NvSet.text(template.instanceAttributes(), name).ifPresent(used::add));
+            case Template template -> {
+                ADDRESS_PARAMETERS.forEach(name -> NvSet.text(template.instanceAttributes(), name).ifPresent(used::add));
+                NvSet.text(template.metaAttributes(), "remote-addr").ifPresent(used::add);
+            }
             case Bundle bundle -> bundle.network().map(network -> network.options().get("ip-range-start")).ifPresent(first -> range(first, bundle.replicas(), used));
             case QuorumDevice device -> device.host().ifPresent(used::add);
             default -> { }

@@ -63,10 +63,15 @@ public record Topology(Elements elements, Cluster cluster, Intentions intentions
 
     /// Whether a primitive has a fence agent, of its own or from its template.
     public boolean isFenceDevice(Primitive primitive) {
+        return withInheritedAgent(primitive).isFenceDevice();
+    }
+
+    /// Returns a primitive with the agent of its template, if it has none of its own and this topology has the template.
+    public Primitive withInheritedAgent(Primitive primitive) {
         if (primitive.template().isEmpty() || !primitive.agent().equals(AgentName.OF_TEMPLATE)) {
-            return primitive.isFenceDevice();
+            return primitive;
         }
-        return named(Template.class, primitive.template().get()).filter(template -> template.agent().isFenceAgent()).isPresent();
+        return named(Template.class, primitive.template().get()).map(template -> primitive.withAgent(template.agent())).orElse(primitive);
     }
 
     /// There is at most one that counts; further ones are a finding.

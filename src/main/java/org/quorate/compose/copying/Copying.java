@@ -122,7 +122,7 @@ public final class Copying {
         Map<String, String> names = new CopyNames(fitting, fresh).all();
         Design renamed = renamed(fitting, names);
         renamed.topology().elements().forEach(element -> ids.put(element.id(), fresh.id(element.getClass(), element.name())));
-        Transcript transcript = new Transcript(design.topology(), ids, names, fresh);
+        Transcript transcript = new Transcript(design.topology(), renamed.topology(), ids, names, fresh);
         List<Element> copies = Removal.withoutDangling(renamed.topology().elements().stream().map(transcript::of).toList(),
                 id -> ids.containsValue(id) || design.topology().elements().contains(id));
         Map<ElementId, Spot> spots = new LinkedHashMap<>();

@@ -54,15 +54,18 @@ final class Transcript {
     private static final Pattern DOMAIN_FILE = Pattern.compile("[^/]+(?=\\.xml$)");
 
     private final Topology into;
+    private final Topology copies;
     private final Set<String> taken;
     private final Map<ElementId, ElementId> ids;
     private final Map<String, String> names;
     private final Fresh fresh;
     private final Map<String, Optional<String>> addresses = new HashMap<>();
 
-    /// @param names old name to new name
-    Transcript(Topology into, Map<ElementId, ElementId> ids, Map<String, String> names, Fresh fresh) {
+    /// @param copies has the templates that are copied too
+    /// @param names  old name to new name
+    Transcript(Topology into, Topology copies, Map<ElementId, ElementId> ids, Map<String, String> names, Fresh fresh) {
         this.into = into;
+        this.copies = copies;
         this.taken = Addresses.used(into);
         this.names = names;
         this.ids = ids;
@@ -146,7 +149,7 @@ final class Transcript {
         Primitive result = primitive;
         for (String parameter : Addresses.ADDRESS_PARAMETERS) {
             Optional<String> old = primitive.parameter(parameter);
-            Optional<Value> address = (into.isFenceDevice(primitive) ? ifFree(old) : next(old)).map(Value::of);
+            Optional<Value> address = (withAgent(primitive).isFenceDevice() ? ifFree(old) : next(old)).map(Value::of);
             if (primitive.parameter(parameter).isPresent()) {
                 result = result.withInstanceAttributes(NvSet.with(result.instanceAttributes(), parameter, address));
             }
@@ -177,13 +180,18 @@ final class Transcript {
         return result;
     }
 
-    private static AgentBehaviour agent(Primitive primitive) {
-        return AgentDescriptions.bundled().of(primitive);
+    private AgentBehaviour agent(Primitive primitive) {
+        return AgentDescriptions.bundled().of(withAgent(primitive));
+    }
+
+    private Primitive withAgent(Primitive primitive) {
+        return into.withInheritedAgent(copies.withInheritedAgent(primitive));
     }
 
     private boolean isTaken(Primitive copy, String parameter) {
         Optional<String> value = copy.parameter(parameter);
-        return value.isPresent() && into.all(Primitive.class).anyMatch(other -> other.agent().type().equals(copy.agent().type())
+        String type = withAgent(copy).agent().type();
+        return value.isPresent() && into.all(Primitive.class).anyMatch(other -> withAgent(other).agent().type().equals(type)
                 && other.parameter(parameter).equals(value));
     }
 

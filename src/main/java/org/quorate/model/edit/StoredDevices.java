@@ -10,9 +10,11 @@ import org.quorate.model.AgentName;
 import org.quorate.model.Components;
 import org.quorate.model.Element;
 import org.quorate.model.Elements;
+import org.quorate.model.Nv;
 import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
 import org.quorate.model.Template;
+import org.quorate.model.Value;
 
 /// Reads and edits fence devices as a design stores them: the agent and the parameters can be in the primitive or in its template.
 final class StoredDevices {
@@ -53,6 +55,20 @@ final class StoredDevices {
         if (device.isEmpty()) {
             return element;
         }
-        return (Element) Components.with((Record) element, "instanceAttributes", change.apply(device.get()).instanceAttributes());
+        List<NvSet> parameters = change.apply(device.get()).instanceAttributes();
+        for (String name : inheritedAfter(device.get(), change)) {
+            if (NvSet.names(device.get().instanceAttributes(), name) && !NvSet.names(parameters, name)) {
+                // Without an empty value of its own, the device would get the targets of its template.
+                parameters = NvSet.with(parameters, name, Optional.of(Value.of("")));
+            }
+        }
+        return (Element) Components.with((Record) element, "instanceAttributes", parameters);
+    }
+
+    /// Returns the names of the parameters that the template of a device has after the same change.
+    private List<String> inheritedAfter(Primitive device, UnaryOperator<Primitive> change) {
+        List<NvSet> sets = device.template().map(templates::get).flatMap(this::asDevice).map(change).map(Primitive::instanceAttributes)
+                .orElse(List.of());
+        return sets.stream().flatMap(set -> set.pairs().stream()).map(Nv::name).toList();
     }
 }

@@ -38,6 +38,7 @@ import org.quorate.model.Group;
 import org.quorate.model.Host;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.Network;
+import org.quorate.model.Nv;
 import org.quorate.model.NvSet;
 import org.quorate.model.Operations;
 import org.quorate.model.Pdu;
@@ -55,6 +56,24 @@ import org.quorate.rules.Checker;
 import org.quorate.rules.catalogue.RuleCatalogue;
 
 class CopyingTest {
+
+    @Test
+    void aCopyLosesTheUniqueParametersOfTheAgentOfItsTemplate() {
+        Template mounts = new Template(id("mounts"), "mounts", AgentName.ocf("heartbeat", "Filesystem"), Optional.empty(), List.of(),
+                List.of(), List.of(), Operations.NONE, Foreign.NONE);
+        Primitive mount = Primitive.of(id("fs1"), "fs1", AgentName.OF_TEMPLATE).withTemplate(Optional.of("mounts"))
+                .withInstanceAttributes(List.of(NvSet.of(Nv.of("device", "/dev/sdb"), Nv.of("directory", "/srv"), Nv.of("fstype", "xfs"))));
+        Design design = Designs.cluster().nodes(2).with(mounts).with(mount).design();
+        Design withoutTemplate = Designs.cluster().nodes(2).with(mount.withAgent(mounts.agent()).withTemplate(Optional.empty())).design();
+        Offer pasted = Copying.paste(withoutTemplate, Copying.clip(design, List.of(id("fs1")))).orElseThrow();
+
+        for (Design after : List.of(duplicated(design, "fs1"), pasted.edit().apply(withoutTemplate))) {
+            Primitive copy = get(after, Primitive.class, "fs2");
+            assertThat(copy.parameter("device")).isEmpty();
+            assertThat(copy.parameter("directory")).isEmpty();
+            assertThat(copy.parameter("fstype")).contains("xfs");
+        }
+    }
 
     @Test
     void copiesOfEverythingAreOnTheNetworksOfTheCluster() {

@@ -12,18 +12,41 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.Designs;
 import org.quorate.FixedDesigns;
+import org.quorate.analysis.Facts;
+import org.quorate.fencing.FenceTargets;
+import org.quorate.model.AgentName;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
+import org.quorate.model.Foreign;
 import org.quorate.model.Group;
+import org.quorate.model.Nv;
+import org.quorate.model.NvSet;
+import org.quorate.model.Operations;
 import org.quorate.model.Primitive;
 import org.quorate.model.Scenario;
+import org.quorate.model.Template;
 
 class RemovalTest {
 
     private static Design without(Design design, ElementId... ids) {
         return Edit.remove("Delete", List.of(ids)).apply(design);
+    }
+
+    @Test
+    void anEmptiedHostListDoesNotUncoverThatOfTheTemplate() {
+        Design plain = threeNodes();
+        Primitive device = plain.topology().named(Primitive.class, "fence-pdu-c1").orElseThrow();
+        Template template = new Template(ElementId.of("pdus"), "pdus", device.agent(), Optional.empty(),
+                List.of(NvSet.of(Nv.of("pcmk_host_list", "node1,node3"))), List.of(), List.of(), Operations.NONE, Foreign.NONE);
+        Primitive listing = device.withAgent(AgentName.OF_TEMPLATE).withTemplate(Optional.of("pdus"))
+                .withInstanceAttributes(List.of(NvSet.of(Nv.of("pcmk_host_list", "node3"))));
+
+        Design after = without(Edit.put("", List.of(template, listing)).apply(plain), ElementId.of("node3"));
+
+        Primitive effective = Facts.of(after.topology()).topology().named(Primitive.class, "fence-pdu-c1").orElseThrow();
+        assertThat(FenceTargets.of(effective).nodes()).isEmpty();
     }
 
     @ParameterizedTest
