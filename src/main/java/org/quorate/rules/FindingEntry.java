@@ -1,14 +1,12 @@
 package org.quorate.rules;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.quorate.analysis.Facts;
 import org.quorate.finding.Finding;
@@ -16,7 +14,6 @@ import org.quorate.finding.Fix;
 import org.quorate.finding.Severity;
 import org.quorate.finding.SimilarFindings;
 import org.quorate.finding.Trait;
-import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Elements;
 import org.quorate.model.FailureKind;
@@ -142,21 +139,12 @@ public record FindingEntry(List<Cause> causes, Optional<String> commonCause) {
                 parts.add(new Part(similar, true, isWorse ? first.because() : List.of(), false));
                 continue;
             }
-            String name = first.subjects().stream().findFirst().flatMap(elements::find).map(Element::name).orElse("");
             String fix = first.fixes().isEmpty() ? rules.page(first.rule()).map(page -> page.fix(first)).orElse("")
                     : first.fixes().stream().map(Fix::label).collect(Collectors.joining());
-            List<String> reasons = first.because().stream().filter(reason -> addIfNew(reason, name, given)).toList();
-            parts.add(new Part(similar, false, reasons, addIfNew(fix, name, given)));
+            List<String> reasons = first.because().stream().filter(given::add).toList();
+            parts.add(new Part(similar, false, reasons, given.add(fix)));
         }
         return parts;
-    }
-
-    /// A sentence is not new if only the name of its object differs.
-    private static boolean addIfNew(String sentence, String name, Set<String> given) {
-        List<String> forms = List.of(sentence, sentence.replaceAll("(?<![\\w-])" + Pattern.quote(name) + "(?![\\w-])", ""));
-        boolean isNew = Collections.disjoint(given, forms);
-        given.addAll(forms);
-        return isNew;
     }
 
     /// Whether its findings are general advice, or concern only failures that no goal covers. A fix that `fix` applies unasked is not.

@@ -40,6 +40,17 @@ class FindingEntryTest {
     }
 
     @Test
+    void aFixIsRepeatedOnlyIfItDiffers() {
+        Design design = Designs.cluster().nodes(2).fence("power1", "fence_ipmilan", "node1").meta("power1", "target-role", "Stopped")
+                .fence("power2", "fence_ipmilan", "node2").meta("power2", "target-role", "Stopped").design();
+
+        List<FindingEntry.Part> parts = entries(design, "FEN-17").getFirst().parts(design.topology().elements(), CHECKER.rules());
+
+        assertThat(parts).map(FindingEntry.Part::hasNewFix).containsExactly(true, true);
+        assertThat(parts.getLast().reasons()).noneMatch(parts.getFirst().reasons()::contains);
+    }
+
+    @Test
     void whatIsConfiguredForAbsentNodesIsOneEntry() {
         Design design = Designs.cluster().nodes(3).fence("power-oak", "fence_ipmilan", "oak")
                 .meta("power-oak", "target-role", "Stopped")
