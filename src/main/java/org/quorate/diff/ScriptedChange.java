@@ -16,7 +16,6 @@ import org.quorate.export.change.ObjectChange;
 import org.quorate.export.change.ObjectKey;
 import org.quorate.export.change.SbdValues;
 import org.quorate.export.pcs.ChangeScript;
-import org.quorate.export.pcs.ManualStep;
 import org.quorate.export.pcs.OperatorSetting;
 import org.quorate.export.pcs.OperatorSettings;
 import org.quorate.export.pcs.StepList;
@@ -95,14 +94,8 @@ public final class ScriptedChange {
         return ChangeScript.of(described.apply(earlier), described.apply(later), changes, kept, status, options);
     }
 
-    /// Returns the work that the script leaves to the administrator, in order.
-    public List<ManualStep> manualSteps() {
-        return applied().isEmpty() ? List.of()
-                : ChangeScript.manualSteps(described.apply(before), described.apply(OperatorSettings.keep(kept, after)), applied(), status);
-    }
-
-    /// The same with the functions of the script between them.
-    StepList steps() {
+    /// Returns the manual steps, with the functions of the script between them.
+    public StepList steps() {
         return applied().isEmpty() ? StepList.NONE
                 : ChangeScript.steps(described.apply(before), described.apply(OperatorSettings.keep(kept, after)), applied(), status);
     }

@@ -65,7 +65,7 @@ class AdviceStepsLawTest {
         Design cured = plan.advice().isEmpty() ? design : plan.advice().getLast().after().design();
         Design applied = plan.withOpenWork(cured);
         List<String> printed = compare(design, cured).script().leftOut().stream().map(step -> step.message().split(": ", 2)[1]).toList();
-        List<ManualStep> steps = new ScriptedChange(design, cured, List.of(), Optional.empty(), UnaryOperator.identity()).manualSteps();
+        List<ManualStep> steps = new ScriptedChange(design, cured, List.of(), Optional.empty(), UnaryOperator.identity()).steps().manual();
         List<String> ofStops = steps.stream().filter(ManualStep::isOfStop).map(ManualStep::text).toList();
 
         assertThat(compare(design, applied).manualSteps()).as(name).filteredOn(printed::contains).isEqualTo(printed);

@@ -42,7 +42,7 @@ public final class Instructions {
         Map<String, String> agents = before.facts().topology().ownAgents();
         UnaryOperator<Design> described = design -> design.withTopology(design.topology().withOwnAgents(agents));
         return between(before, after, new ScriptedChange(before.design(), after.design(), List.of(), Optional.empty(), described)
-                .manualSteps());
+                .steps().manual());
     }
 
     private static Instructions between(CheckedDesign before, CheckedDesign after, List<ManualStep> steps) {

@@ -160,11 +160,6 @@ public final class ChangeScript {
                 status, options).render();
     }
 
-    /// Returns what [#of] leaves out with the default options.
-    public static List<ManualStep> manualSteps(Design before, Design after, List<ObjectChange> changes, Optional<Observed> status) {
-        return procedure(before, after, changes, status).manual();
-    }
-
     /// Returns the numbered steps of the header.
     public static StepList steps(Design before, Design after, List<ObjectChange> changes, Optional<Observed> status) {
         return StepList.of(before.info(), after, variant -> procedure(before, variant, changes, status));
@@ -248,7 +243,7 @@ public final class ChangeScript {
         head();
         if (functions.isEmpty()) {
             text.lines("\ngrep '^#  ' \"$0\"; exit 2");
-            return text.result(manualSteps.asLeftOut());
+            return text.result(manualSteps.asLeftOut(steps.manual()));
         }
         variables(functions);
         new CorosyncText(corosync, text, spelling).write();
@@ -261,7 +256,7 @@ public final class ChangeScript {
             });
         }
         runner.end();
-        return text.result(manualSteps.asLeftOut());
+        return text.result(manualSteps.asLeftOut(steps.manual()));
     }
 
     /// What prevents harm comes before the first command.

@@ -90,8 +90,8 @@ final class ManualSteps {
         return manual;
     }
 
-    List<LeftOut> asLeftOut() {
-        return manual().stream().map(step -> new LeftOut(step.element().filter(this::isElement), step.timedText())).toList();
+    List<LeftOut> asLeftOut(List<ManualStep> manual) {
+        return manual.stream().map(step -> new LeftOut(step.element().filter(this::isElement), step.timedText())).toList();
     }
 
     private boolean isElement(ElementId id) {
@@ -139,9 +139,8 @@ final class ManualSteps {
         return work.isEmpty() ? work : preparation.procedure().including(work);
     }
 
-    /// Adds the tasks outside the cluster that only the later design has. Advice saves its steps as such tasks, and these are not repeated.
+    /// Adds the tasks outside the cluster that only the later design has.
     private void addTasks(Design before, Design after) {
-        List<String> listed = steps.stream().map(ChangeStep::text).toList();
         List<ManualStep> tasks = new ArrayList<>();
         for (TaskGroup group : TaskGroup.added(before.info(), after.info())) {
             if (group.when() == OutsideTask.When.BETWEEN) {
@@ -155,7 +154,6 @@ final class ManualSteps {
                 });
             }
         }
-        tasks.removeIf(task -> listed.contains(task.text()));
         steps.addAll(0, at(Moment.BEFORE, List.of(tasks)).stream().map(ChangeStep::of).toList());
         add(at(Moment.AFTER, List.of(tasks)));
     }

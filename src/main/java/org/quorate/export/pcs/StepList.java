@@ -19,13 +19,15 @@ import org.quorate.text.Count;
 /// change has derived steps, one step counts the new tasks. Risks, and tasks between stages, remain steps of their own.
 public final class StepList {
 
-    public static final StepList NONE = new StepList(List.of(), List.of());
+    public static final StepList NONE = new StepList(List.of(), List.of(), List.of());
 
     private final List<ChangeStep> steps;
+    private final List<ManualStep> manual;
     private final List<OutsideTask> countedTasks;
 
-    private StepList(List<ChangeStep> steps, List<OutsideTask> countedTasks) {
+    private StepList(List<ChangeStep> steps, List<ManualStep> manual, List<OutsideTask> countedTasks) {
         this.steps = steps;
+        this.manual = manual;
         this.countedTasks = countedTasks;
     }
 
@@ -36,7 +38,8 @@ public final class StepList {
         List<OutsideTask> tasks = new ArrayList<>(after.info().tasks());
         tasks.removeAll(counted);
         if (counted.isEmpty() || stepsTo.apply(after.withInfo(before)).manual().isEmpty()) {
-            return new StepList(stepsTo.apply(after).all(), List.of());
+            ManualSteps whole = stepsTo.apply(after);
+            return new StepList(whole.all(), whole.manual(), List.of());
         }
         for (When when : List.of(When.BEFORE, When.AFTER)) {
             long count = counted.stream().filter(task -> task.when() == when).count();
@@ -46,11 +49,17 @@ public final class StepList {
                 tasks.add(new OutsideTask(text, when, List.of()));
             }
         }
-        return new StepList(stepsTo.apply(after.withInfo(after.info().withTasks(tasks))).all(), counted);
+        ManualSteps counting = stepsTo.apply(after.withInfo(after.info().withTasks(tasks)));
+        return new StepList(counting.all(), counting.manual(), counted);
     }
 
     List<ChangeStep> all() {
         return steps;
+    }
+
+    /// Returns the work that the script leaves to the administrator, in order.
+    public List<ManualStep> manual() {
+        return manual;
     }
 
     /// Returns the new tasks that a step counts instead of listing them.

@@ -79,7 +79,7 @@ class CorosyncChangeTest {
     private static List<String> steps(String before, String after) throws UnusableFileException {
         Design old = design(before);
         Design now = design(after);
-        return ChangeScript.manualSteps(old, now, Differences.between(old, now), Optional.empty()).stream().map(ManualStep::timedText)
+        return ChangeScript.steps(old, now, Differences.between(old, now), Optional.empty()).manual().stream().map(ManualStep::timedText)
                 .toList();
     }
 

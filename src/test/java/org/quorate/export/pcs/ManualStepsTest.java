@@ -51,6 +51,15 @@ class ManualStepsTest {
     private static final String WITH_SBD = DESIGN + "  sbd: {disks: [/dev/sdx]}\n";
 
     @Test
+    void aTaskThatRepeatsAStepInOtherWordsIsOnlyCounted() throws UnusableFileException {
+        String moved = ROOM.replace("{name: birch, place: rack-2}", "{name: birch, place: rack-1}");
+
+        List<String> steps = steps(ROOM + CLUSTER, "design: {outside: [Carry birch over.]}\n" + moved + CLUSTER);
+
+        assertThat(String.join("\n", steps)).contains("Read 1 new task", "birch to rack-1").doesNotContain("Carry");
+    }
+
+    @Test
     void aNewCordIsBeyondTheReachOfPduFencingUntilThePush() throws UnusableFileException {
         String device = "    - {primitive: apc, agent: 'stonith:fence_apc', parameters: {ip: 10.0.9.1, pcmk_host_map: 'n1:1'}}\n";
         String withCord = DESIGN.replace("[{source: pdu-a}]", "[{source: pdu-a}, {source: pdu-b}]");
@@ -312,7 +321,7 @@ class ManualStepsTest {
         Design after = DesignText.parse("after.yaml", "quorate: 4\n" + later).design();
         List<ObjectChange> changes = Differences.between(before, after);
         ExportResult script = ChangeScript.of(before, after, changes, ExportOptions.DEFAULT);
-        assertThat(ChangeScript.manualSteps(before, after, changes, Optional.empty())).as("the steps without the script").map(
+        assertThat(ChangeScript.steps(before, after, changes, Optional.empty()).manual()).as("the steps without the script").map(
                 ManualStep::timedText)
                 .isEqualTo(script.leftOut().stream().map(LeftOut::message).toList());
         return script;

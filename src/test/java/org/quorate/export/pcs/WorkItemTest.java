@@ -13,7 +13,7 @@ class WorkItemTest {
 
     private static List<String> summaries(String before, String after) throws UnusableFileException {
         List<ManualStep> steps = new ScriptedChange(CorosyncChangeTest.design(before), CorosyncChangeTest.design(after), List.of(),
-                Optional.empty(), UnaryOperator.identity()).manualSteps();
+                Optional.empty(), UnaryOperator.identity()).steps().manual();
         List<WorkItem> items = WorkItem.of(steps);
         assertThat(items).flatMap(WorkItem::steps).containsExactlyInAnyOrderElementsOf(steps);
         return items.stream().map(WorkItem::summary).toList();
