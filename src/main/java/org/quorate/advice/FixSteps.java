@@ -31,7 +31,8 @@ record FixSteps(Checker checker, CheckedDesign start) {
 
     Optional<Advice> firstChoice(CheckedDesign current, Finding finding) {
         Fix fix = finding.fixes().getFirst();
-        return safeStep(current, List.of(finding), fix.label(), FixFinding.edit(finding, fix)).filter(step -> step.promise().isCertain());
+        Edit edit = FixFinding.edit(finding, fix, current.design().topology());
+        return safeStep(current, List.of(finding), fix.label(), edit).filter(step -> step.promise().isCertain());
     }
 
     private Optional<Advice> safeStep(CheckedDesign current, List<Finding> errors, String label, Edit edit) {

@@ -17,8 +17,6 @@ import org.quorate.finding.Severity;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
-import org.quorate.model.QuorumDevice;
-import org.quorate.model.SharedStorage;
 import org.quorate.model.edit.Edit;
 import org.quorate.simulate.comparison.CellChange;
 import org.quorate.simulate.comparison.ResultComparison;
@@ -138,7 +136,7 @@ final class NeedlessPurchases {
         List<String> removed = removedNames(steps.getLast().after().design(), lean.design());
         Edit all = steps.stream().map(Advice::cure).reduce(Edit::and).orElseThrow();
         Edit edit = Edit.of(all.label(), all.change()).completed((_, bought) -> purchase.removedFrom(bought).orElse(bought))
-                .assuming(all.assumed().stream().filter(each -> namesNone(each.what() + " " + each.value(), removed)).toList());
+                .assuming(all.assumed().stream().filter(each -> Collections.disjoint(each.objects(), removed)).toList());
         List<Note> notes = steps.stream().flatMap(step -> step.price().notes().stream())
                 .filter(note -> Collections.disjoint(note.objects(), removed)).toList();
         Candidate candidate = new Candidate(edit, steps.getFirst().element(), Candidate.Effort.MACHINE, notes, false);
@@ -156,19 +154,7 @@ final class NeedlessPurchases {
     }
 
     private static List<String> removedNames(Design full, Design lean) {
-        List<String> kept = lean.topology().all(Element.class).flatMap(NeedlessPurchases::names).toList();
-        return full.topology().all(Element.class).flatMap(NeedlessPurchases::names).filter(name -> !kept.contains(name)).toList();
-    }
-
-    private static Stream<String> names(Element object) {
-        return switch (object) {
-            case QuorumDevice device -> Stream.of(device.name(), "qnetd");
-            case SharedStorage storage -> Stream.concat(Stream.of(storage.name()), storage.protocol().stream());
-            default -> Stream.of(object.name());
-        };
-    }
-
-    private static boolean namesNone(String text, List<String> names) {
-        return Collections.disjoint(List.of(text.split("[.,:]?( |$)", -1)), names);
+        List<String> kept = lean.topology().all(Element.class).map(Element::name).toList();
+        return full.topology().all(Element.class).map(Element::name).filter(name -> !kept.contains(name)).toList();
     }
 }

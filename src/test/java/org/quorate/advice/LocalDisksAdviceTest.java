@@ -158,7 +158,7 @@ class LocalDisksAdviceTest {
         assertThat(array.supplies()).map(supply -> supply.source().orElseThrow().value()).containsExactlyInAnyOrder("feed-a", "feed-b");
         assertThat(array.ports()).map(port -> port.through().orElseThrow().value()).containsExactlyInAnyOrder("sw1", "sw2");
         assertThat(after.all(Host.class)).allMatch(host -> Ports.on(host, array.ports().getFirst().network()).size() == 2);
-        assertThat(Advise.first(draft).edit().assumed()).contains(new Assumed("storage protocol", "iSCSI"),
+        assertThat(Advise.first(draft).edit().assumed()).contains(new Assumed("storage protocol", "iSCSI", List.of("san-1")),
                 new Assumed("storage subnet", "10.0.3.0/24"));
     }
 

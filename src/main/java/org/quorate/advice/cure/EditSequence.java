@@ -139,9 +139,9 @@ final class EditSequence {
 
     void assumeAddresses(ElementId id) {
         Equipment device = equipment(id);
-        recorded = recorded.then(Edit.of("", design -> design).assuming(Ports.of(device).stream()
-                .flatMap(port -> port.fixedAddress().stream()).map(address -> new Assumed("address of " + device.name(), address))
-                .toList()));
+        List<Assumed> addresses = Ports.of(device).stream().flatMap(port -> port.fixedAddress().stream())
+                .map(address -> new Assumed("address of " + device.name(), address, List.of(device.name()))).toList();
+        recorded = recorded.then(Edit.of("", design -> design).assuming(addresses));
     }
 
     private Equipment equipment(ElementId id) {

@@ -64,8 +64,9 @@ public record FixFinding(boolean includesChoices) implements Cure {
     }
 
     /// Marks a choice as assumed, because the owner has not made it.
-    public static Edit edit(Finding finding, Fix fix) {
-        List<Assumed> choice = fix.choice() ? List.of(new Assumed("choice for " + finding.rule(), fix.label())) : List.of();
+    public static Edit edit(Finding finding, Fix fix, Topology topology) {
+        List<String> subjects = finding.subjects().stream().flatMap(id -> topology.find(id).stream()).map(Element::name).toList();
+        List<Assumed> choice = fix.choice() ? List.of(new Assumed("choice for " + finding.rule(), fix.label(), subjects)) : List.of();
         return Edit.of(fix.label(), fix.edit()::apply).assuming(fix.edit().assumed()).assuming(choice);
     }
 
@@ -77,7 +78,7 @@ public record FixFinding(boolean includesChoices) implements Cure {
         if (after.equals(before) || (changesHardware && !fix.equals(finding.fixes().getFirst()))) {
             return Optional.empty();
         }
-        return Optional.of(new Candidate(edit(finding, fix), finding.subjects().stream().findFirst(),
+        return Optional.of(new Candidate(edit(finding, fix, before), finding.subjects().stream().findFirst(),
                 changesHardware ? Candidate.Effort.RECABLING : Candidate.Effort.CONFIGURATION));
     }
 }

@@ -79,7 +79,7 @@ final class MirrorStorage implements Cure {
         if (luns.stream().allMatch(lun -> isSbdDisk(lun, trouble))) {
             // VMs can use an array that lists no volume for them.
             luns.add(new Lun("vm-disks", Optional.empty(), Optional.empty(), List.of(), List.of(), Optional.empty()));
-            assumed.add(new Assumed("volume of " + array.name(), luns.getLast().name()));
+            assumed.add(new Assumed("volume of " + array.name(), luns.getLast().name(), List.of(array.name())));
         }
         luns.replaceAll(lun -> isSbdDisk(lun, trouble) ? lun
                 : lun.withMirrors(Stream.concat(lun.mirrors().stream(), Stream.of(second.id())).distinct().toList()));

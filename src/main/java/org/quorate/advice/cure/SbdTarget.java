@@ -33,7 +33,7 @@ record SbdTarget(EditSequence edits) {
         String name = fresh.wanted("sbd-target");
         ElementId id = fresh.id(SharedStorage.class, name);
         SharedStorage target = new SharedStorage(id, name, place, Optional.of("iSCSI"), List.of(), List.of(), List.of());
-        edits.apply(Edit.put("", target).assuming(List.of(new Assumed("storage protocol", "iSCSI"))));
+        edits.apply(Edit.put("", target).assuming(List.of(new Assumed("storage protocol", "iSCSI", List.of(name)))));
         edits.addServing(target, networks());
         return id;
     }

@@ -26,11 +26,11 @@ final class PeerStorage {
         if (used.size() != 1 || used.getFirst().isEmpty() || mayAddDisks(before, after)) {
             return edit;
         }
-        String names = Names.listed(
-                after.all(SharedStorage.class).filter(each -> used.getFirst().contains(each.id())).map(SharedStorage::name).toList());
+        List<String> names =
+                after.all(SharedStorage.class).filter(each -> used.getFirst().contains(each.id())).map(SharedStorage::name).toList();
         for (VirtualMachine vm : managed) {
             if (before.find(vm.id()).isEmpty() && vm.storage().isEmpty() && vm.disks().isEmpty()) {
-                Assumed assumed = new Assumed("storage", "%s on %s".formatted(vm.name(), names));
+                Assumed assumed = new Assumed("storage", "%s on %s".formatted(vm.name(), Names.listed(names)), names);
                 edit = edit.then(Edit.put("", vm.withStorage(used.getFirst())).assuming(List.of(assumed)));
             }
         }

@@ -116,7 +116,7 @@ final class PeerFencing {
         if (address.isEmpty()) {
             return Optional.empty();
         }
-        assumed.add(new Assumed("BMC address", "%s for %s".formatted(address.get(), node.name())));
+        assumed.add(new Assumed("BMC address", "%s for %s".formatted(address.get(), node.name()), List.of(node.name())));
         Optional<ManagementController> bmc = host().controller();
         draft.put(host().withController(bmc.map(each -> each.withAddress(address))));
         String name = duplicate(model).map(Element::name).orElseGet(() -> draft.freeName(FenceDevices.nameFor(node.name())));

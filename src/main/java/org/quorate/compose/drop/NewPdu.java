@@ -37,7 +37,8 @@ public final class NewPdu {
         Pdu pdu = new Pdu(fresh.id(Pdu.class, name), name, peer.rack(), feed.map(PowerFeed::id), address, port, peer.outlets(), peer
                 .amperes());
         return Offer.adding("Add PDU " + name, name + " becomes a PDU like " + peer.name(), List.of(pdu))
-                .assuming(address.map(each -> new Assumed("PDU address", "%s for %s".formatted(each, name))).stream().toList());
+                .assuming(address.map(each -> new Assumed("PDU address", "%s for %s".formatted(each, name), List.of(name))).stream()
+                        .toList());
     }
 
     /// Turns `pdu-a1` into `pdu-b1`.

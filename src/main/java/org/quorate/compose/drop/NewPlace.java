@@ -175,7 +175,7 @@ final class NewPlace {
         SharedStorage storage = StorageCables.addedTo(new SharedStorage(fresh.id(SharedStorage.class, name), name, place.map(Element::id),
                 Optional.of(protocol), List.of(), List.of(), List.of()), draft.design());
         Offer offer = Offer.adding("Add storage " + name, name + " becomes shared storage" + in(place), List.of(storage))
-                .assuming(List.of(new Assumed("storage protocol", protocol)));
+                .assuming(List.of(new Assumed("storage protocol", protocol, List.of(name))));
         List<String> networks =
                 storage.ports().stream().flatMap(port -> draft.topology().find(port.network()).stream()).map(Element::name).distinct().toList();
         return Verdict.of(networks.isEmpty() ? offer : offer.assuming(List.of(new Assumed("storage network", Names.listed(networks)))));

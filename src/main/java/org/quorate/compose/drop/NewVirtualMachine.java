@@ -120,8 +120,9 @@ final class NewVirtualMachine {
         if (hypervisor.isEmpty() || lacking.isEmpty()) {
             return adding;
         }
-        String names = Names.listed(lacking.stream().map(Host::name).toList());
-        return adding.then(Edit.put("", lacking)).assuming(List.of(new Assumed("hypervisor", hypervisor.get() + " on " + names)));
+        List<String> names = lacking.stream().map(Host::name).toList();
+        Assumed assumed = new Assumed("hypervisor", hypervisor.get() + " on " + Names.listed(names), names);
+        return adding.then(Edit.put("", lacking)).assuming(List.of(assumed));
     }
 
     private Offer member(Optional<Element> place) {

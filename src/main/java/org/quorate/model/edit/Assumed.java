@@ -7,15 +7,20 @@ import org.quorate.text.Names;
 
 /// A value that an edit fills in without knowing it, and that the user has to hear of.
 ///
-/// @param what a noun: `BMC address`
-public record Assumed(String what, String value) {
+/// @param what    a noun: `BMC address`
+/// @param objects the names of the objects without which the value means nothing
+public record Assumed(String what, String value, List<String> objects) {
 
     public static final String OUTLET = "outlet";
     public static final String QUORUM_HOST = "qnetd host";
     public static final String SBD_DISK = "SBD disk";
 
+    public Assumed(String what, String value) {
+        this(what, value, List.of());
+    }
+
     public static Assumed quorumHost(String name) {
-        return new Assumed(QUORUM_HOST, name);
+        return new Assumed(QUORUM_HOST, name, List.of(name));
     }
 
     /// A sentence for each kind: `Assumed qnetd host: qnetd1.`

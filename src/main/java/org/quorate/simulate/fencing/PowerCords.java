@@ -67,8 +67,11 @@ public final class PowerCords {
         Optional<Pdu> pdu = design.topology().find(source, Pdu.class).filter(_ -> needsOutlet);
         PowerSupply plugged = new PowerSupply(Optional.of(source), pdu.flatMap(each -> sources.freeOutlet(each, usual)));
         sources.occupy(plugged);
-        plugged.outlet().ifPresent(outlet -> assumed
-                .add(new Assumed(Assumed.OUTLET, "%s of %s for %s".formatted(outlet, pdu.orElseThrow().name(), equipment.name()))));
+        if (plugged.outlet().isPresent()) {
+            String unit = pdu.orElseThrow().name();
+            String outlet = "%s of %s for %s".formatted(plugged.outlet().get(), unit, equipment.name());
+            assumed.add(new Assumed(Assumed.OUTLET, outlet, List.of(unit, equipment.name())));
+        }
         if (supply < supplies.size()) {
             supplies.set(supply, plugged);
         } else {

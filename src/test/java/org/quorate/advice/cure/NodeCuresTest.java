@@ -59,8 +59,8 @@ class NodeCuresTest {
         assertThat(Capacity.of(after).offer(after.nodes().find("r3").orElseThrow())).isEqualTo(Map.of("cpu", 16));
         assertThat(after.fencing().device("fence-r3").orElseThrow().address()).contains("198.51.100.23");
         assertThat(Advise.first(draft).text()).contains("Add the remote node r3").doesNotContain("Add the node r3");
-        assertThat(Advise.first(draft).edit().assumed()).contains(new Assumed("address of r3", "192.0.2.23"),
-                new Assumed("BMC address", "198.51.100.23 for r3"));
+        assertThat(Advise.first(draft).edit().assumed()).contains(new Assumed("address of r3", "192.0.2.23", List.of("r3")),
+                new Assumed("BMC address", "198.51.100.23 for r3", List.of("r3")));
     }
 
     @Test

@@ -88,7 +88,7 @@ class PowerCuresTest {
         assertThat(cords(after, "n2")).containsExactly("bar:6", "pdu-2:6");
         assertThat(levels(after, "n2")).containsExactly(List.of("fence-n2"), List.of("fence-bar", "fence-pdu-2"));
         assertThat(ports(after, "fence-pdu-2", "n2")).containsExactly("6");
-        assertThat(Advise.first(draft).edit().assumed()).contains(new Assumed("PDU address", "198.51.100.102 for pdu-2"),
+        assertThat(Advise.first(draft).edit().assumed()).contains(new Assumed("PDU address", "198.51.100.102 for pdu-2", List.of("pdu-2")),
                 new Assumed("outlets of pdu-2", "5 to 7 for n1 to n3"));
     }
 

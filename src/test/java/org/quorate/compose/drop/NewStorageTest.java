@@ -2,6 +2,7 @@ package org.quorate.compose.drop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.analysis.Facts;
@@ -46,7 +47,7 @@ class NewStorageTest {
 
         assertThat(added(design).ports()).extracting(Port::through)
                 .containsExactly(Optional.of(ElementId.of("sw1")), Optional.of(ElementId.of("sw2")));
-        assertThat(offer(design).edit().assumed()).containsExactly(new Assumed("storage protocol", "iSCSI"),
+        assertThat(offer(design).edit().assumed()).containsExactly(new Assumed("storage protocol", "iSCSI", List.of("san-1")),
                 new Assumed("storage network", "net"));
     }
 

@@ -93,7 +93,7 @@ final class Quo20PlaceOfArbiter extends BuiltInRule {
         return direct.map(address -> connecting(device, place, address))
                 .or(() -> addresses.stream().filter(address -> allNodesReach(facts, address, _ -> true)).findFirst()
                         .map(address -> connecting(device, place, address)
-                                .assuming(List.of(new Assumed("route", "from the cluster nodes to " + address)))));
+                                .assuming(List.of(new Assumed("route", "from the cluster nodes to " + address, List.of(address))))));
     }
 
     private static boolean allNodesReach(Facts facts, String address, Predicate<NetworkPath> isWanted) {
