@@ -55,7 +55,7 @@ public final class MetadataChanges {
                     .map(value -> isOfTasks(key, value) ? value.ofList(tasks(before), tasks(after)) : value).toList();
             Kind kind = !old.containsKey(key) ? Kind.ADDED : now.containsKey(key) ? Kind.CHANGED : Kind.REMOVED;
             if (!values.isEmpty()) {
-                changes.add(new ObjectChange(ObjectChange.Part.DESIGN, kind, key, key.title(),
+                changes.add(new ObjectChange(ObjectChange.Part.DESIGN, kind, key, key.noun(), key.name(),
                         now.getOrDefault(key, old.getOrDefault(key, none)).element(), values));
             }
         }
@@ -81,7 +81,8 @@ public final class MetadataChanges {
                 values.addAll(hasTasks ? value.items().stream().filter(task -> task.before().isPresent()).toList() : List.of(value));
             }
             if (!values.isEmpty()) {
-                rest.add(new ObjectChange(change.part(), change.kind(), change.key(), change.title(), change.element(), values));
+                rest.add(new ObjectChange(change.part(), change.kind(), change.key(), change.noun(), change.name(), change.element(),
+                        values));
             }
         }
         return rest;

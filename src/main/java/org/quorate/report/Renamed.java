@@ -47,8 +47,8 @@ record Renamed(ObjectChange old, ObjectChange now, String from, String to) {
                 .map(name -> new ValueChange(name, value(old, name).flatMap(ValueChange::before),
                         value(now, name).flatMap(ValueChange::after)))
                 .filter(value -> !value.before().equals(value.after()));
-        return new ObjectChange(now.part(), ObjectChange.Kind.CHANGED, now.key(), "%s (renamed to %s)".formatted(old.title(), to),
-                now.element(),
+        String names = "%s (renamed to %s)".formatted(old.name(), to);
+        return new ObjectChange(now.part(), ObjectChange.Kind.CHANGED, now.key(), old.noun(), names, now.element(),
                 Stream.concat(Stream.of(new ValueChange(ValueKey.of("name"), Optional.of(from), Optional.of(to))), others).toList());
     }
 

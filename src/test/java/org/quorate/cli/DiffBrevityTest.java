@@ -30,6 +30,15 @@ class DiffBrevityTest {
     }
 
     @Test
+    void objectsWithSpacesInTheirNamesShareAnEntry() throws IOException {
+        String design = "quorate: 8\ntopology: {racks: [%s]}\ncluster: {nodes: [{node: n1}]}\n";
+        Path before = Files.writeString(folder.resolve("old.yaml"), design.formatted("{id: a, name: Cage A}, {id: b, name: Row B}"));
+        Path after = Files.writeString(folder.resolve("new.yaml"), design.formatted(""));
+
+        assertThat(Answer.to("diff", before.toString(), after.toString()).out()).contains("  - rack Cage A and Row B\n");
+    }
+
+    @Test
     void theFirstThirtyLinesNameEveryChangeAndRisk() {
         List<String> lines = Answer.to("diff", OLD, ADVISED).out().lines().toList();
         String all = String.join(" ", lines).replaceAll(" +", " ");

@@ -30,6 +30,6 @@ public record FailureDomain(ElementId element, String name, Kind kind, Set<Eleme
     /// `rack A1`, but `rack-a`
     @Override
     public String toString() {
-        return Titles.brief(kind.term() + " " + name);
+        return Titles.brief(kind.term(), name);
     }
 }

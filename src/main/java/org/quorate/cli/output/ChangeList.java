@@ -12,6 +12,7 @@ import org.quorate.export.change.ValueKey;
 import org.quorate.text.Folds;
 import org.quorate.text.Groups;
 import org.quorate.text.Ranges;
+import org.quorate.text.Titles;
 
 /// Prints changes in two columns: the objects, and what differs. Objects with the same change share an entry.
 ///
@@ -27,7 +28,7 @@ record ChangeList(TextOutput out) {
             return;
         }
         List<ObjectChange> merged = Groups.of(changes, ChangeList::targetOfNewLevel).stream().map(ChangeList::asOne).toList();
-        List<List<ObjectChange>> entries = Groups.of(merged, change -> List.of(change.kind(), noun(change), values(change)));
+        List<List<ObjectChange>> entries = Groups.of(merged, change -> List.of(change.kind(), change.noun(), values(change)));
         List<List<List<ObjectChange>>> folds = Folds.of(entries, entry -> ChangePattern.of(entry.getFirst()));
         int column = folds.stream().map(List::getFirst).filter(entry -> !values(entry.getFirst()).isEmpty())
                 .mapToInt(entry -> title(entry).length()).filter(width -> width <= WIDEST_TITLE).max().orElse(4) + 2;
@@ -39,9 +40,9 @@ record ChangeList(TextOutput out) {
         }
     }
 
-    /// Returns the change itself if it adds no fencing level. The name of a level is `1 of node1`.
+    /// Returns the change itself if it adds no fencing level.
     private static Object targetOfNewLevel(ObjectChange change) {
-        return change.key().type() == Type.FENCING_LEVEL && change.kind() == Kind.ADDED ? change.key().name().split(" ", 2)[1] : change;
+        return change.key().type() == Type.FENCING_LEVEL && change.kind() == Kind.ADDED ? change.name() : change;
     }
 
     /// Merges the new fencing levels of one target.
@@ -49,14 +50,13 @@ record ChangeList(TextOutput out) {
         ObjectChange first = levels.getFirst();
         List<ValueChange> values = new ArrayList<>();
         for (ObjectChange level : levels) {
-            String number = level.key().name().split(" ", 2)[0];
+            String number = level.key().qualifier();
             level.values().forEach(
                     value -> values.add(new ValueChange(ValueKey.of("level " + number + " " + value.name()), value.before(), value
                             .after())));
         }
         return levels.size() == 1 ? first
-                : new ObjectChange(first.part(), first.kind(), first.key(), "fencing levels " + targetOfNewLevel(first), first.element(),
-                        values);
+                : new ObjectChange(first.part(), first.kind(), first.key(), "fencing levels of", first.name(), first.element(), values);
     }
 
     private void printEntry(List<ObjectChange> entry, int column) {
@@ -83,14 +83,8 @@ record ChangeList(TextOutput out) {
     }
 
     private static String title(List<ObjectChange> entry) {
-        String noun = noun(entry.getFirst());
-        return "  " + entry.getFirst().kind().sign() + " " + noun
-                + Ranges.all(entry.stream().map(change -> change.title().substring(noun.length())).toList());
-    }
-
-    /// Returns the title without the name that ends it: `fencing level 1 of `.
-    private static String noun(ObjectChange change) {
-        return change.title().substring(0, change.title().lastIndexOf(' ') + 1);
+        String names = Ranges.all(entry.stream().map(ObjectChange::name).toList());
+        return "  " + entry.getFirst().kind().sign() + " " + Titles.full(entry.getFirst().noun(), names);
     }
 
     /// The title of properties, defaults and a node's entry does not say what is removed. Any other title does.

@@ -45,7 +45,7 @@ final class QuorumReport {
     void printTable(TextOutput out) {
         TextTable text = new TextTable("VOTES LEFT", "QUORUM", "AFTER THE FAILURE OF");
         table.byLoss().stream().collect(Collectors.groupingBy(row -> List.of(Integer.toString(row.left()), row.quorate() ? "kept" : "LOST"),
-                LinkedHashMap::new, Collectors.mapping(row -> Titles.brief(row.lost()), Collectors.joining(", "))))
+                LinkedHashMap::new, Collectors.mapping(row -> Titles.brief(row.kind(), row.name()), Collectors.joining(", "))))
                 .forEach((left, lost) -> text.row(left.getFirst(), left.getLast(), lost));
         out.paragraph();
         text.print(out);

@@ -44,7 +44,7 @@ public record NodeGroup(String title, List<String> nodes, Optional<NodeExpressio
                 Optional.of(NodeExpression.of(KIND, "ne", Node.Kind.CLUSTER.attribute()))));
         for (Element place : Stream.<Element>concat(topology.all(Site.class), topology.all(Rack.class)).toList()) {
             List<String> inside = names(eligible, node -> node.kind() != Node.Kind.GUEST && isIn(node.machine(), place, topology));
-            groups.add(new NodeGroup("Nodes in " + Titles.brief(Term.of(place).one() + " " + place.name()), inside, Optional.empty()));
+            groups.add(new NodeGroup("Nodes in " + Titles.brief(Term.of(place).one(), place.name()), inside, Optional.empty()));
         }
         return groups.stream().filter(group -> !group.nodes().isEmpty()).toList();
     }

@@ -109,7 +109,7 @@ record RemainingInstructions(Delta delta, List<ObjectChange> changes) {
         if (alike.size() == 1 || noun.isEmpty()) {
             return verb(first) + " the " + Names.listed(alike.stream().map(ObjectChange::title).toList(), MOST_VALUES);
         }
-        return "%s the %ss %s".formatted(verb(first), noun, Ranges.of(alike.stream().map(change -> change.key().name()).toList()));
+        return "%s the %ss %s".formatted(verb(first), noun, Ranges.of(alike.stream().map(change -> change.key().qualifiedName()).toList()));
     }
 
     private static String verb(ObjectChange change) {
@@ -242,8 +242,9 @@ record RemainingInstructions(Delta delta, List<ObjectChange> changes) {
         if (key.name().isEmpty()) {
             return (preposition.equals("on") ? "in" : preposition) + " the " + (key.type() == Type.SBD ? "SBD settings" : key.title());
         }
-        // The key of a node starts with its tag.
-        return preposition + " " + Ranges.sorted(alike.stream().map(change -> change.key().name().replaceFirst("^node ", "")).toList());
+        List<String> names = alike.stream().map(ObjectChange::key)
+                .map(each -> each.qualifier().equals("node") ? each.name() : each.qualifiedName()).toList();
+        return preposition + " " + Ranges.sorted(names);
     }
 
     /// @param target such as `on web`

@@ -88,12 +88,12 @@ public final class ConfigurationValues {
             return SECTIONS.get(section).key();
         }
         if (part.name().equals("fencing-level")) {
-            return Type.FENCING_LEVEL.key("%s of %s".formatted(part.attribute("index").orElse("None"),
+            return new ObjectKey(Type.FENCING_LEVEL, part.attribute("index").orElse("None"),
                     TARGET.stream().flatMap(key -> part.attribute(key).stream()).filter(text -> !text.isEmpty())
-                            .collect(Collectors.joining("="))));
+                            .collect(Collectors.joining("=")));
         }
         String name = part.attribute("uname").filter(text -> !text.isEmpty()).or(() -> part.attribute("id")).orElse("None");
-        return KINDS.containsKey(part.name()) ? KINDS.get(part.name()).key(name) : Type.OTHER.key(part.name() + " " + name);
+        return KINDS.containsKey(part.name()) ? KINDS.get(part.name()).key(name) : new ObjectKey(Type.OTHER, part.name(), name);
     }
 
     /// Constraints that are the same but for their ids: the key of the old one to that of the new one.

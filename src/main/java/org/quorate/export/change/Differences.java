@@ -46,11 +46,11 @@ public final class Differences {
     /// @param values by which it is compared
     /// @param said   the same as they are told
     /// @param items  those of a value that is a list; empty for any other value
-    private record Thing(String title, Optional<ElementId> element, Map<ValueKey, String> values, Map<ValueKey, String> said,
+    private record Thing(String noun, String name, Optional<ElementId> element, Map<ValueKey, String> values, Map<ValueKey, String> said,
             Function<ValueKey, List<String>> items) {
 
         Thing(ObjectKey key, Optional<ElementId> element, Map<ValueKey, String> values) {
-            this(key.title(), element, values, values, value -> nameItems(key.type(), value, values));
+            this(key.noun(), key.name(), element, values, values, value -> nameItems(key.type(), value, values));
         }
 
         /// The members of a group stay whole, because their order is the order in which they start.
@@ -62,7 +62,8 @@ public final class Differences {
 
         ObjectChange changed(ObjectKey key, Part part, Kind kind, List<ValueChange> changes) {
             boolean isOfAlert = key.type() == Type.ALERT || key.type() == Type.RECIPIENT;
-            return new ObjectChange(part, kind, key, title, element, changes.stream().map(value -> value.masked(part, isOfAlert)).toList());
+            List<ValueChange> masked = changes.stream().map(value -> value.masked(part, isOfAlert)).toList();
+            return new ObjectChange(part, kind, key, noun, name, element, masked);
         }
     }
 
@@ -90,7 +91,7 @@ public final class Differences {
         List<String> leftovers = entries.isEmpty() ? List.of() : RemovedNodes.between(before, after).leftovers();
         for (RemoteNodeEntry entry : entries) {
             if (leftovers.contains(entry.name())) {
-                ObjectKey key = Type.OTHER.key("node " + entry.name());
+                ObjectKey key = new ObjectKey(Type.OTHER, "node", entry.name());
                 old.putIfAbsent(key, new Thing(key, Optional.of(entry.id()), EMPTY_REMOTE_ENTRY));
             }
         }
@@ -131,7 +132,7 @@ public final class Differences {
     private static Map<ObjectKey, Thing> room(Topology topology) {
         Map<ObjectKey, Thing> things = new LinkedHashMap<>();
         topology.all(PhysicalElement.class).forEach(element -> things.put(Type.HARDWARE.key(element.id().value()),
-                new Thing(Term.of(element).one() + " " + element.name(), Optional.of(element.id()),
+                new Thing(Term.of(element).one(), element.name(), Optional.of(element.id()),
                         ValueKey.byKey(ElementEntries.of(element)),
                         ValueKey.byKey(ElementEntries.named(element, topology)),
                         value -> ElementEntries.namedItems(element, topology).getOrDefault(value.label(), List.of()))));

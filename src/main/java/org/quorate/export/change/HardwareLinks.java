@@ -58,7 +58,7 @@ public final class HardwareLinks {
                             .equals(Optional.ofNullable(now.ids().get(value.key()))))
                     .toList();
             if (!values.isEmpty()) {
-                changes.add(new ObjectChange(Part.MACHINE_ROOM, Kind.CHANGED, key, key.title(), now.element(), values));
+                changes.add(new ObjectChange(Part.MACHINE_ROOM, Kind.CHANGED, key, key.noun(), key.name(), now.element(), values));
             }
         });
         return changes;

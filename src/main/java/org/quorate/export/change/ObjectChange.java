@@ -3,17 +3,25 @@ package org.quorate.export.change;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.model.ElementId;
+import org.quorate.text.Titles;
 
 /// An object that two designs do not have in common, or of which they say different things.
 ///
 /// @param part    where it is configured
-/// @param title   its kind and name: `resource web`, `fencing level 1 of node1`, `host node1`
+/// @param noun    the words before its name: `resource`, `fencing level 1 of`, `host`
+/// @param name    empty for an object that a design has only once
 /// @param element in the design that has it, the later one first; empty: the cluster as a whole
 /// @param values  what differs; of a new object all that it has
-public record ObjectChange(Part part, Kind kind, ObjectKey key, String title, Optional<ElementId> element, List<ValueChange> values) {
+public record ObjectChange(Part part, Kind kind, ObjectKey key, String noun, String name, Optional<ElementId> element,
+        List<ValueChange> values) {
 
     public ObjectChange {
         values = List.copyOf(values);
+    }
+
+    /// Returns its kind and name: `resource web`.
+    public String title() {
+        return Titles.full(noun, name);
     }
 
     /// Whether a value is the name of a new or removed object.

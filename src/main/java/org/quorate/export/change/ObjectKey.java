@@ -1,11 +1,13 @@
 package org.quorate.export.change;
 
 import org.quorate.model.ElementId;
+import org.quorate.text.Titles;
 
 /// Identifies an object across two designs.
 ///
-/// @param name empty for a type that a design has only once
-public record ObjectKey(Type type, String name) {
+/// @param qualifier the index of a fencing level, or the tag of a [Type#OTHER]; otherwise empty
+/// @param name      the target of a fencing level; empty for a type that a design has only once
+public record ObjectKey(Type type, String qualifier, String name) {
 
     /// The types of object, each with the start of its title.
     public enum Type {
@@ -19,7 +21,7 @@ public record ObjectKey(Type type, String name) {
         PLATFORMS("platforms of nodes"), NOTE("note"), ACCEPTANCE("acceptance of"), SCENARIO("scenario"), GOAL("goal for"),
         /// The name is the element's id.
         HARDWARE("hardware"),
-        /// Any other element of the CIB. The name starts with its tag.
+        /// Any other element of the CIB.
         OTHER("");
 
         private final String noun;
@@ -33,12 +35,26 @@ public record ObjectKey(Type type, String name) {
         }
 
         public ObjectKey key(String name) {
-            return new ObjectKey(this, name);
+            return new ObjectKey(this, "", name);
         }
     }
 
     public String title() {
-        return (type.noun + " " + name).strip();
+        return Titles.full(noun(), name);
+    }
+
+    /// Returns the words before the name: `resource`, `fencing level 1 of`.
+    public String noun() {
+        return Titles.full(type.noun, beforeName());
+    }
+
+    /// Returns what distinguishes the object from the others of its type: `web`, `1 of node1`.
+    public String qualifiedName() {
+        return Titles.full(beforeName(), name);
+    }
+
+    private String beforeName() {
+        return type == Type.FENCING_LEVEL && !qualifier.isEmpty() ? qualifier + " of" : qualifier;
     }
 
     /// Stands in for an element's id where the lines of a script are linked to an object that is no element.

@@ -78,7 +78,8 @@ public record ValueChange(ValueKey key, Optional<String> before, Optional<String
         if (old.equals(before) && now.equals(after) && !old.equals(now)) {
             return this;
         }
-        return new ValueChange(key, old, old.equals(now) ? now.map(text -> text.replace("(secret)", "(new secret)")) : now);
+        boolean isNewSecret = old.equals(now) && !before.equals(after);
+        return new ValueChange(key, old, isNewSecret ? Optional.of("(new secret)") : now);
     }
 
     private String masked(String parameter, String value, boolean isOfAlert) {

@@ -14,6 +14,7 @@ import org.quorate.analysis.domains.FailureDomains;
 import org.quorate.analysis.nodes.Node;
 import org.quorate.model.ElementId;
 import org.quorate.text.Names;
+import org.quorate.text.Titles;
 
 /// What is left of quorum, loss by loss: for any number of cluster nodes, and for each thing that takes one or more of them, their
 /// links or the quorum device along.
@@ -25,10 +26,15 @@ public record QuorumTable(List<Row> byCount, List<Row> byLoss, boolean lastIsRes
 
     private static final Comparator<Row> WORST_FIRST = Comparator.comparing(Row::quorate).thenComparing(Row::left);
 
-    /// @param lost    `rack A1`, `any 2 cluster nodes`
+    /// @param kind    `rack`; empty in a row that counts nodes
+    /// @param name    `A1`, `any 2 cluster nodes`
     /// @param element what fails, when it is one thing
     /// @param votes   how the partition with most votes stands, a quorate one before others; empty: no cluster node is left
-    public record Row(String lost, Optional<ElementId> element, Optional<PartitionVotes> votes) {
+    public record Row(String kind, String name, Optional<ElementId> element, Optional<PartitionVotes> votes) {
+
+        public String lost() {
+            return Titles.full(kind, name);
+        }
 
         public boolean quorate() {
             return votes.filter(PartitionVotes::quorate).isPresent();
@@ -69,19 +75,19 @@ public record QuorumTable(List<Row> byCount, List<Row> byLoss, boolean lastIsRes
     /// Names the nodes if quorum is lost only because other votes fail with them.
     private static Row worst(QuorumOutlook outlook, int count) {
         List<List<String>> candidates = outlook.candidates(count);
-        List<Row> rows = candidates.stream().map(lost -> row(words(count), Optional.empty(), outlook.afterFailureOf(lost))).toList();
+        List<Row> rows = candidates.stream().map(lost -> row("", words(count), Optional.empty(), outlook.afterFailureOf(lost))).toList();
         Row worst = Collections.min(rows, WORST_FIRST);
         if (worst.quorate() || !outlook.afterLossOf(outlook.worst(count)).isQuorate()) {
             return worst;
         }
-        return new Row(Names.listed(candidates.get(rows.indexOf(worst))), Optional.empty(), worst.votes());
+        return new Row("", Names.listed(candidates.get(rows.indexOf(worst))), Optional.empty(), worst.votes());
     }
 
     /// [#tolerated()] by the votes alone, as if nothing else failed with a node.
     public static OptionalInt tolerated(Facts facts) {
         QuorumOutlook outlook = QuorumOutlook.of(facts);
         return tolerated(IntStream.rangeClosed(0, outlook.running().rules().voters().size())
-                .mapToObj(count -> row(words(count), Optional.empty(), outlook.afterLossOf(outlook.worst(count)))), false);
+                .mapToObj(count -> row("", words(count), Optional.empty(), outlook.afterLossOf(outlook.worst(count)))), false);
     }
 
     /// [#tolerated()] without the rest of the table.
@@ -127,16 +133,16 @@ public record QuorumTable(List<Row> byCount, List<Row> byLoss, boolean lastIsRes
     private static List<Row> byLoss(Facts facts, QuorumOutlook outlook) {
         List<Row> rows = new ArrayList<>();
         for (FailureDomain domain : FailureDomains.of(facts).withSiteLinks()) {
-            rows.add(row(domain.kind().term() + " " + domain.name(), Optional.of(domain.element()),
-                    outlook.after(FailureDomains.of(facts).outage(domain))));
+            VoteState state = outlook.after(FailureDomains.of(facts).outage(domain));
+            rows.add(row(domain.kind().term(), domain.name(), Optional.of(domain.element()), state));
         }
         for (Node node : facts.nodes().clusterNodes()) {
             if (node.machine().flatMap(FailureDomains.of(facts)::find).isEmpty()) {
-                rows.add(row("node " + node.name(), Optional.of(node.element()), outlook.afterFailureOf(List.of(node.name()))));
+                rows.add(row("node", node.name(), Optional.of(node.element()), outlook.afterFailureOf(List.of(node.name()))));
             }
         }
         facts.topology().quorumDevice().ifPresent(device ->
-                rows.add(row("quorum device " + device.name(), Optional.of(device.id()), outlook.afterLossOfDevice())));
+                rows.add(row("quorum device", device.name(), Optional.of(device.id()), outlook.afterLossOfDevice())));
         int all = outlook.running().partitions().stream().mapToInt(PartitionVotes::votes).sum();
         return rows.stream().filter(row -> row.left() < all).sorted(WORST_FIRST).toList();
     }
@@ -149,8 +155,8 @@ public record QuorumTable(List<Row> byCount, List<Row> byLoss, boolean lastIsRes
         };
     }
 
-    private static Row row(String lost, Optional<ElementId> element, VoteState state) {
-        return new Row(lost, element, state.partitions().stream()
+    private static Row row(String kind, String name, Optional<ElementId> element, VoteState state) {
+        return new Row(kind, name, element, state.partitions().stream()
                 .max(Comparator.comparing(PartitionVotes::quorate).thenComparing(PartitionVotes::votes)));
     }
 }

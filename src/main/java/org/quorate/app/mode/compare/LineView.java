@@ -92,12 +92,13 @@ record LineView(Optional<Decisions> decisions) {
         RowConstraints top = new RowConstraints();
         top.setValignment(VPos.TOP);
         row.getRowConstraints().add(top);
-        Label title = Labels.wrapped(changed.first() ? Titles.brief(change.title()) : "", "strong");
+        String brief = Titles.brief(change.noun(), change.name());
+        Label title = Labels.wrapped(changed.first() ? brief : "", "strong");
         HBox object = new HBox(changed.first() ? sign(sign(change)) : blank(), grown(title));
         changed.at().ifPresent(line -> object.getChildren().addFirst(Labels.of(String.valueOf(line), "difference-line", "mono", "muted")));
         object.getStyleClass().add("difference-object");
         Optional<Region> values = changed.value().map(value -> values(change, value));
-        if (Stream.of(Titles.brief(change.title()).split(" ")).allMatch(word -> word.length() <= SHORT_WORD)) {
+        if (Stream.of(brief.split(" ")).allMatch(word -> word.length() <= SHORT_WORD)) {
             row.add(object, 0, 0);
             values.ifPresent(beside -> row.add(beside, 1, 0));
         } else {

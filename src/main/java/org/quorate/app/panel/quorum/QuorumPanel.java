@@ -179,7 +179,7 @@ public final class QuorumPanel implements Panel {
     }
 
     private Hyperlink link(QuorumTable.Row loss) {
-        Hyperlink name = new Hyperlink(Titles.brief(loss.lost()));
+        Hyperlink name = new Hyperlink(Titles.brief(loss.kind(), loss.name()));
         name.setMnemonicParsing(false);
         name.setWrapText(true);
         name.setMinHeight(Region.USE_PREF_SIZE);

@@ -17,7 +17,8 @@ class ValueWordsTest {
     private static String words(Part part, String before, String now) {
         ValueChange value = new ValueChange(ValueKey.of("value"), Optional.of(before), Optional.of(now));
         return ValueWords.of(
-                new ObjectChange(part, ObjectChange.Kind.CHANGED, ObjectKey.Type.OTHER.key("it"), "it", Optional.empty(), List.of(value)),
+                new ObjectChange(part, ObjectChange.Kind.CHANGED, ObjectKey.Type.OTHER.key("it"), "", "it", Optional.empty(), List.of(
+                        value)),
                 value);
     }
 
@@ -30,7 +31,8 @@ class ValueWordsTest {
     void aListShowsOnlyItsChangedItems() {
         ValueChange luns = new ValueChange(ValueKey.of("luns"), Optional.of("a, b"), Optional.of("a, c, d"))
                 .ofList(List.of("a", "b"), List.of("a", "c", "d"));
-        ObjectChange array = new ObjectChange(Part.MACHINE_ROOM, ObjectChange.Kind.CHANGED, ObjectKey.Type.HARDWARE.key("san"), "san",
+        ObjectChange array = new ObjectChange(Part.MACHINE_ROOM, ObjectChange.Kind.CHANGED, ObjectKey.Type.HARDWARE.key("san"), "storage",
+                "san",
                 Optional.empty(), List.of(luns));
 
         assertThat(ValueWords.of(array, luns)).isEqualTo("− b\n+ c\n+ d");
@@ -50,7 +52,7 @@ class ValueWordsTest {
 
     @Test
     void aKindIsNotSaidTwice() {
-        assertThat(List.of("rack rack-b", "PDU pdu1", "host node1", "host hostel")).map(Titles::brief)
-                .containsExactly("rack-b", "pdu1", "host node1", "host hostel");
+        assertThat(List.of(Titles.brief("rack", "rack-b"), Titles.brief("PDU", "pdu1"), Titles.brief("host", "node1"),
+                Titles.brief("host", "hostel"))).containsExactly("rack-b", "pdu1", "host node1", "host hostel");
     }
 }
