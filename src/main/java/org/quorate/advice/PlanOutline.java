@@ -15,7 +15,7 @@ import org.quorate.text.Names;
 /// @param closing the manual work and the assumed values
 public record PlanOutline(List<Line> opening, List<Section> sections, List<Line> closing) {
 
-    private static final Set<Role> OF_STEP = Set.of(Role.CHANGE, Role.WARNING, Role.DRAWBACK, Role.DETAIL);
+    private static final Set<Role> OF_STEP = Set.of(Role.CHANGE, Role.WARNING, Role.DRAWBACK, Role.RESULT, Role.DETAIL);
 
     /// @param lines its changes and their result
     public record Section(int number, PlanStep step, List<Line> lines) {}

@@ -21,7 +21,7 @@ public record PlanStep(List<Proposal> proposals, List<Proposal.Line> lines, List
 
     /// Returns the line that says what its cure achieves.
     public Optional<Proposal.Line> result() {
-        return overview.stream().filter(line -> line.label().equals(StepText.RESULT)).findFirst();
+        return overview.stream().filter(line -> line.role() == Proposal.Role.RESULT).findFirst();
     }
 
     /// Whether its [#description] has no other cause than these.

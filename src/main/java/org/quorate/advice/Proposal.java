@@ -53,6 +53,8 @@ public sealed interface Proposal permits Advice, NoAdvice {
         WORK,
         /// a row of the table of assumed values
         ASSUMED,
+        /// what a cure achieves
+        RESULT,
         DETAIL;
 
         /// Whether its lines are shown one by one, and not as a list or table.

@@ -26,7 +26,6 @@ import org.quorate.text.Ranges;
 /// Words one step of a plan.
 final class StepText {
 
-    static final String RESULT = "Result";
     private static final String MANUAL_WORK = "Manual work";
 
     private final FinalEdit edit;
@@ -79,7 +78,7 @@ final class StepText {
         List<Line> lines = new ArrayList<>();
         part.dangers().forEach(each -> lines.add(new Line(Role.WARNING, each.line())));
         add(Role.DETAIL, "Unsafe without the later steps", edit.passingDangers(part).stream().map(Price::text), lines);
-        add(Role.DETAIL, RESULT, Stream.of(result()).filter(text -> !text.isEmpty()), lines);
+        add(Role.RESULT, "Result", Stream.of(result()).filter(text -> !text.isEmpty()), lines);
         List<Assumption> ofNewObjects = conditions().stream().filter(each -> !isAboutObjectOf(edit.start(), each)).toList();
         if (!ofNewObjects.isEmpty()) {
             lines.add(new Line(Role.DETAIL, "Condition", "This holds " + Assumption.onlyIf(ofNewObjects) + "."));

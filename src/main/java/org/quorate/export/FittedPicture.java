@@ -10,6 +10,7 @@ import org.quorate.drawing.shape.Group;
 import org.quorate.drawing.shape.Shape;
 import org.quorate.layout.BoxId;
 import org.quorate.layout.Rect;
+import org.quorate.model.ElementId;
 
 /// A view that fills a [PictureArea]. Positions and sizes are in the area's pixels.
 ///
@@ -22,7 +23,13 @@ public record FittedPicture(List<Group> groups, List<Target> targets, String omi
     private static final double ROUNDING = 0.01;
 
     /// @param isNamed whether the picture shows the object's name
-    public record Target(BoxId id, Rect bounds, boolean isNamed) {}
+    /// @param service the only service of a VM that is one row, if the row names it
+    public record Target(BoxId id, Rect bounds, boolean isNamed, Optional<ElementId> service) {
+
+        public Target(BoxId id, Rect bounds, boolean isNamed) {
+            this(id, bounds, isNamed, Optional.empty());
+        }
+    }
 
     public FittedPicture {
         groups = List.copyOf(groups);
@@ -45,7 +52,8 @@ public record FittedPicture(List<Group> groups, List<Target> targets, String omi
                 .orElse(Double.MAX_VALUE);
         legend.ifPresent(group -> groups.add(placed(group, free.bounds().x(), free.bounds().bottom(), 1)));
         List<Target> placedTargets =
-                targets.stream().map(target -> new Target(target.id(), placed(target.bounds(), x, y, scale), target.isNamed())).toList();
+                targets.stream().map(target -> new Target(target.id(), placed(target.bounds(), x, y, scale), target.isNamed(), target
+                        .service())).toList();
         return new FittedPicture(groups, placedTargets, "", smallest, smallest >= area.leastText() - ROUNDING);
     }
 

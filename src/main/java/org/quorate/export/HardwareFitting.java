@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.quorate.analysis.Facts;
 import org.quorate.drawing.Drawing;
 import org.quorate.drawing.Legend;
@@ -16,15 +15,16 @@ import org.quorate.drawing.NamedBoxes;
 import org.quorate.drawing.scene.LinkSet;
 import org.quorate.drawing.scene.Overlay;
 import org.quorate.drawing.scene.Scene;
+import org.quorate.drawing.scene.ZoomedArrangement;
 import org.quorate.drawing.shape.DisplayList;
 import org.quorate.drawing.shape.Group;
-import org.quorate.drawing.shape.Shape;
 import org.quorate.drawing.shape.View;
 import org.quorate.layout.Box.Kind;
 import org.quorate.layout.BoxId;
 import org.quorate.layout.Containment;
 import org.quorate.layout.Excerpt;
 import org.quorate.layout.Packing;
+import org.quorate.layout.Placed;
 import org.quorate.layout.Rect;
 import org.quorate.model.Design;
 import org.quorate.model.Diagram;
@@ -113,16 +113,20 @@ final class HardwareFitting {
         return Optional.empty();
     }
 
-    /// A VM that is one row names a service which has no box.
-    private Set<ElementId> named(FittedPicture fitted) {
-        Set<ElementId> named = fitted.targets().stream().filter(FittedPicture.Target::isNamed)
-                .flatMap(target -> target.id().element().stream()).collect(Collectors.toCollection(HashSet::new));
-        for (Shape shape : fitted.groups().stream().flatMap(group -> group.shapes().stream()).toList()) {
-            if (shape instanceof Shape.Text text) {
-                facts.resources().find(text.text()).ifPresent(resource -> named.add(resource.id()));
-            }
+    private static Set<ElementId> named(FittedPicture fitted) {
+        Set<ElementId> named = new HashSet<>();
+        for (FittedPicture.Target target : fitted.targets()) {
+            target.id().element().filter(_ -> target.isNamed()).ifPresent(named::add);
+            target.service().ifPresent(named::add);
         }
         return named;
+    }
+
+    /// A VM that is one row names a service which has no box.
+    private static Optional<ElementId> namedService(Placed box, ZoomedArrangement seen) {
+        boolean isRowWithOneService = box.kind() == Kind.VM && box.isClosed() && box.box().children().size() == 1;
+        boolean isNamed = isRowWithOneService && (seen.view().isFull() || !seen.heading(box).remark().isEmpty());
+        return isNamed ? box.box().children().getFirst().id().element() : Optional.empty();
     }
 
     private void addForms(List<Supplier<FittedPicture>> forms, Containment boxes) {
@@ -159,9 +163,11 @@ final class HardwareFitting {
         }
         Scene scene = drawing.scene();
         NamedBoxes names = NamedBoxes.of(scene, list);
-        List<FittedPicture.Target> targets = scene.seen(list.view()).boxes().stream().filter(box -> box.id().element().isPresent())
+        ZoomedArrangement seen = scene.seen(list.view());
+        List<FittedPicture.Target> targets = seen.boxes().stream().filter(box -> box.id().element().isPresent())
                 .filter(box -> box.kind() != Kind.TRAY && box.kind() != Kind.FENCE_STRIP)
-                .map(box -> new FittedPicture.Target(box.id(), box.bounds(), names.named().contains(box.id()))).toList();
+                .map(box -> new FittedPicture.Target(box.id(), box.bounds(), names.named().contains(box.id()), namedService(box, seen)))
+                .toList();
         Optional<Group> legend = foot(HardwarePicture.legend(own, options, list));
         FittedPicture fitted = FittedPicture.of(list, targets, legend, area.withLargerText(enlargement)).omitting(omitted(scene));
         boolean hasAllNames = scene.arrangement().boxes().stream().filter(box -> ESSENTIAL.contains(box.kind()))

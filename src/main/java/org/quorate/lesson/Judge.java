@@ -34,8 +34,6 @@ import org.quorate.text.Sentence;
 public final class Judge {
 
     /// the goal of every lesson, for intentions are always locked
-    static final String UNTOUCHED = "locked objects are unchanged";
-    static final String PLUGGED = "every power supply is connected";
     static final String UNFOUND = "a mistake from the starting design is not fixed yet";
 
     private static final int POINTS = 10;
@@ -184,13 +182,13 @@ public final class Judge {
                         goal -> open.contains(goal.text()) ? goal.missed("connect every power supply to a PDU or power feed first") : goal);
             }
             String names = Names.first(unplugged, MOST_NAMES);
-            goals.add(Goal.of(PLUGGED, unplugged.isEmpty(), "no power source is specified for " + names).risking(
-                    new Consequence(Consequence.Rank.NEW_FINDING,
+            goals.add(Goal.of("every power supply is connected", unplugged.isEmpty(), "no power source is specified for " + names).asGuard()
+                    .risking(new Consequence(Consequence.Rank.NEW_FINDING,
                             "any power failure may affect %s, because a power supply has no source".formatted(names))));
         }
         List<String> locked = locked(changed);
         String touched = Names.first(locked, MOST_NAMES);
-        goals.add(Goal.of(UNTOUCHED, locked.isEmpty(), touched + " changed")
+        goals.add(Goal.of("locked objects are unchanged", locked.isEmpty(), touched + " changed").asGuard()
                 .risking(Consequence.ofTask("the design changes %s, which the lesson locks".formatted(touched))));
         lesson.goals().changes().ifPresent(most -> goals.add(fewChanges(changed, most)));
         return goals;

@@ -77,8 +77,7 @@ final class ErrorEffectsSection {
         List<Object> follows = follows(review.fresh().next(review.fresh().running(), List.of(event)));
         String phrase = review.fresh().words().phrase(event);
         if (!follows.isEmpty()) {
-            boolean isName = review.design().topology().elements().stream().anyMatch(each -> phrase.startsWith(each.name() + " "));
-            table.row(event(isName ? phrase : Sentence.capitalised(phrase)), follows);
+            table.row(event(review.fresh().words().beginsWithName(event) ? phrase : Sentence.capitalised(phrase)), follows);
         }
     }
 

@@ -40,7 +40,7 @@ final class FailureWords {
     private String name(Part part) {
         String name = review.design().topology().find(part.element()).map(Element::name).orElse(part.element().value());
         return switch (part.aspect()) {
-            case PORT, SUPPLY, CABLE -> review.fresh().words().of(part).replaceFirst("^[a-z]+:", "");
+            case PORT, SUPPLY, CABLE -> part.nameIn(review.design().topology());
             default -> name;
         };
     }

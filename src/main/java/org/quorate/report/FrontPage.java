@@ -225,9 +225,9 @@ final class FrontPage {
         if (!idle.isEmpty()) {
             sentences.add(DisabledResources.of(review.facts()).whyIdle(idle) + " The predictions cover only running resources.");
         }
-        // an option is one word; the other gaps are told further on
-        List<String> guessed = gaps.stream().filter(gap -> !gap.option().contains(" "))
-                .map(gap -> gap.option() + ": " + gap.taken().split("[,;]", 2)[0]).toList();
+        // The gaps without a value are told further on.
+        List<String> guessed =
+                gaps.stream().filter(gap -> gap.value().isPresent()).map(gap -> gap.option() + ": " + gap.value().get()).toList();
         if (!guessed.isEmpty()) {
             sentences.add("The predictions use assumed values (%s).".formatted(String.join("; ", guessed)));
         }

@@ -104,7 +104,7 @@ final class MatrixSection {
     /// The column has room for either the limits or the type.
     private ClusterRows.Entry heading(GoalRow row) {
         return new ClusterRows.Entry(isStopped(row) ? Ranges.all(names(row)) : row.label(),
-                row.description().replace(row.services().getFirst().type() + " · ", ""));
+                row.limits().orElse(row.services().getFirst().type()));
     }
 
     private static int rank(GoalRow row) {

@@ -56,7 +56,7 @@ final class PlanSection {
             case WARNING -> Html.of("div", Sign.WARNING.html(), line.text() + " ");
             case EQUIPMENT, INTERRUPTION, RISK -> Html.of("div", line.text() + " ");
             case WORK, ASSUMED -> Html.of("div", line.value() + " ");
-            case DRAWBACK, DETAIL -> Html.of("small", line.text() + " ");
+            case DRAWBACK, RESULT, DETAIL -> Html.of("small", line.text() + " ");
         };
     }
 }

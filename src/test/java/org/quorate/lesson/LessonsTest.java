@@ -140,7 +140,7 @@ class LessonsTest {
         LocationConstraint locked = solution.topology().named(LocationConstraint.class, "render-on-remote-nodes").orElseThrow();
         Score score = new Judge(shop.lesson(), shop.start()).score(Edit.remove("", List.of(locked.id())).apply(solution));
         assertThat(score.isSolved()).isFalse();
-        assertThat(score.missed()).extracting(Goal::text).contains(Judge.UNTOUCHED);
+        assertThat(score.missed()).extracting(Goal::text).contains("locked objects are unchanged");
     }
 
     /// The start of a lesson with another text in the place of one.

@@ -487,6 +487,11 @@ class ReportTextTest {
                 """)))).containsPattern("is down for about \\d+ s.*The predictions use assumed values [^.]*msgwait: 10s");
     }
 
+    @Test
+    void theVerdictNamesAnAssumedValueWithoutItsExplanation() throws UnusableFileException {
+        assertThat(text(report(imported(PAIR.formatted("b"))))).containsPattern("assumed values \\([^.]*two_node: 1[;)]");
+    }
+
     private static final String PINGED = PAIR.formatted("b") + """
             primitive gw ocf:pacemaker:ping params host_list="%s" op monitor interval=10s timeout=60s
             clone gw-clone gw

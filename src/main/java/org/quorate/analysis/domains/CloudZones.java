@@ -35,7 +35,7 @@ public final class CloudZones {
     public static Optional<Gap> assumption(Facts facts, FenceDevice device, Node target, Predicate<Part> isDown) {
         return Platform.of(device.behaviour()).filter(_ -> target.machine().flatMap(FailureDomains.of(facts)::site)
                 .filter(zone -> isDown.test(Part.of(zone.element()))).isPresent())
-                .map(cloud -> new Gap(cloud.api().element().value(), "confirms fencing in a zone that is down",
+                .map(cloud -> Gap.ofValue(cloud.api().element().value(), "confirms fencing in a zone that is down",
                         ("It is unknown whether %s confirms the fencing of a VM whose zone is down: assuming that it does. "
                                 + "To see the other case, also fail %s").formatted(cloud.title(), cloud.api().element())));
     }

@@ -2,6 +2,7 @@ package org.quorate.analysis.unknown;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.fencing.FenceAgent;
 import org.quorate.analysis.fencing.SbdFacts;
@@ -16,7 +17,8 @@ import org.quorate.text.Names;
 /// @param option the name under which it can be said: `SBD_DEVICE`, `two_node`
 /// @param taken  what is taken for it: `working`, `3000 ms`
 /// @param text   both as a sentence for people, without a full stop; `option` and `taken` are values in JSON output
-public record Gap(String option, String taken, String text) {
+/// @param value  what is taken without its explanation, if `option` names a setting or an object; empty if it is a question
+public record Gap(String option, String taken, String text, Optional<String> value) {
 
     /// The option for unknown fence devices. JSON output has this value.
     public static final String FENCE_DEVICES = "what fences the nodes";
@@ -24,9 +26,19 @@ public record Gap(String option, String taken, String text) {
     /// The option for a database without typical times. JSON output has this value.
     public static final String DATABASE_RECOVERY = "the recovery time of the database";
 
-    /// With a text such as `token is unknown: assuming 3000 ms`.
-    public Gap(String option, String taken) {
-        this(option, taken, "%s is unknown: assuming %s".formatted(option, taken));
+    /// For a question.
+    public Gap(String option, String taken, String text) {
+        this(option, taken, text, Optional.empty());
+    }
+
+    /// For a setting, with a text such as `token is unknown: assuming 3000 ms`.
+    public Gap(String option, String value) {
+        this(option, value, "%s is unknown: assuming %s".formatted(option, value), Optional.of(value));
+    }
+
+    /// For a setting or an object.
+    public static Gap ofValue(String option, String value, String text) {
+        return new Gap(option, value, text, Optional.of(value));
     }
 
     private record All(List<Gap> gaps) {
@@ -71,7 +83,7 @@ public record Gap(String option, String taken, String text) {
         SbdFacts sbd = facts.sbd();
         if (sbd.disks().isUnknown()) {
             boolean byDisk = facts.fencing().devices().stream().anyMatch(device -> device.agent() == FenceAgent.SBD);
-            gaps.add(new Gap("SBD_DEVICE", byDisk ? "working" : "empty",
+            gaps.add(ofValue("SBD_DEVICE", byDisk ? "working" : "empty",
                     "SBD_DEVICE is unknown: assuming " + (byDisk ? "that the SBD disks work" : "diskless SBD")));
         }
         if (sbd.messageWait().isEmpty() && facts.fencing().devices().stream().anyMatch(device -> device.agent() == FenceAgent.SBD)) {
@@ -83,17 +95,17 @@ public record Gap(String option, String taken, String text) {
         List<String> scores = facts.topology().all(Clone.class).filter(Clone::isPromotable).flatMap(facts.resources()::primitives)
                 .map(primitive -> "master-" + primitive.name()).toList();
         List<String> unset = facts.toldAttributes().unknown().stream().filter(attribute -> !scores.contains(attribute)).toList();
-        unset.forEach(attribute -> gaps.add(new Gap(attribute, "set on no node",
+        unset.forEach(attribute -> gaps.add(ofValue(attribute, "set on no node",
                 "Node attribute %s is unknown: assuming that no node has it".formatted(attribute))));
         if (!facts.origins().corosync()) {
             int nodes = facts.nodes().clusterNodes().size();
             if (sbd.breaksTies()) {
                 gaps.add(new Gap("auto_tie_breaker", "1, which pcs writes for sbd without disks",
-                        "auto_tie_breaker is unknown: assuming 1, which pcs sets for diskless SBD"));
+                        "auto_tie_breaker is unknown: assuming 1, which pcs sets for diskless SBD", Optional.of("1")));
             } else if (nodes == 2 && facts.topology().quorumDevice().isEmpty()
                     && !facts.topology().cluster().corosync().quorum().containsKey("two_node")) {
                 gaps.add(new Gap("two_node", "1, which pcs writes for two nodes",
-                        "two_node is unknown: assuming 1, which pcs sets for two nodes"));
+                        "two_node is unknown: assuming 1, which pcs sets for two nodes", Optional.of("1")));
             }
             if (!facts.topology().cluster().corosync().totem().containsKey("token")) {
                 gaps.add(new Gap("token", "%d ms".formatted(facts.totem().token())));

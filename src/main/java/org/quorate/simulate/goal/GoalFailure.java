@@ -49,7 +49,12 @@ public record GoalFailure(List<Event> events, List<String> words, String phrase,
 
     /// Returns the name without the verb and the type of object, for a table.
     public String label() {
-        String objects = name().replaceAll("(^|,)([a-z-]+:)+", "$1").replace(",", ", ");
+        return label(", ");
+    }
+
+    /// @param separator between the objects that fail together
+    public String label(String separator) {
+        String objects = name().replaceAll("(^|,)([a-z-]+:)+", "$1").replace(",", separator);
         if (Event.ColdStart.isAmong(events)) {
             return parts().isEmpty() ? "all nodes start" : "without " + objects;
         }

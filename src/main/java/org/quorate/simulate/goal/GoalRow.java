@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IntSummaryStatistics;
 import java.util.List;
+import java.util.Optional;
 import org.quorate.model.FailureKind;
 import org.quorate.text.Ranges;
 
@@ -18,9 +19,14 @@ public record GoalRow(List<GoalService> services, List<GoalCell> cells) {
 
     /// Returns the type and the limits: `group of 3 · within 120 s`.
     public String description() {
+        return services.getFirst().type() + limits().map(" · "::concat).orElse("");
+    }
+
+    /// Returns what its goals require beyond survival: `within 120 s · no data loss`.
+    public Optional<String> limits() {
         GoalService first = services.getFirst();
         List<Requirement> all = cells.stream().flatMap(cell -> cell.requirement().stream()).distinct().toList();
-        List<String> parts = new ArrayList<>(List.of(first.type()));
+        List<String> parts = new ArrayList<>();
         IntSummaryStatistics limits = all.stream().flatMap(each -> each.within().stream()).mapToInt(each -> each).summaryStatistics();
         if (limits.getCount() > 0) {
             parts.add("within %s%d s".formatted(limits.getMin() < limits.getMax() ? limits.getMin() + " to " : "", limits.getMax()));
@@ -33,7 +39,7 @@ public record GoalRow(List<GoalService> services, List<GoalCell> cells) {
         if (all.stream().anyMatch(Requirement::duringMaintenance)) {
             parts.add("during maintenance");
         }
-        return String.join(" · ", parts);
+        return parts.isEmpty() ? Optional.empty() : Optional.of(String.join(" · ", parts));
     }
 
     public List<GoalCell> cells(FailureKind kind) {

@@ -121,7 +121,7 @@ public final class PlanLabels {
     private static Label label(Line line) {
         Label label = switch (line.role()) {
             case CHANGE, PURCHASE -> Labels.wrapped(line.text(), "strong");
-            case DETAIL -> Labels.wrapped(line.text(), "muted");
+            case RESULT, DETAIL -> Labels.wrapped(line.text(), "muted");
             default -> Labels.wrapped(line.text());
         };
         if (line.role() == Role.WARNING) {

@@ -224,7 +224,7 @@ public record GoalCause(List<GoalMiss> misses, CauseChain chain) {
 
     private static String label(GoalMiss miss) {
         GoalFailure failure = miss.trial().failure();
-        return failure.restart().isPresent() ? failure.name() : failure.label().replace(", ", "+");
+        return failure.restart().isPresent() ? failure.name() : failure.label("+");
     }
 
     private List<GoalMiss> inTitle() {

@@ -37,7 +37,8 @@ public final class FencingOrder {
         boolean open = fencing.concurrency().isEmpty() && !isConcurrent();
         return open && outcomes.stream().anyMatch(FencingOrder::isInTurn)
                 ? Optional.of(new Gap("concurrent-fencing", "false, as in Debian; Pacemaker 2 for RHEL is built with true",
-                        "Assumed concurrent-fencing=false, as in Debian (true in RHEL's Pacemaker 2)")) : Optional.empty();
+                        "Assumed concurrent-fencing=false, as in Debian (true in RHEL's Pacemaker 2)", Optional.of("false")))
+                : Optional.empty();
     }
 
     /// whether several nodes have to be fenced by others

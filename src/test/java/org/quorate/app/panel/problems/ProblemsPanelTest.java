@@ -43,6 +43,7 @@ import org.quorate.model.Host;
 import org.quorate.model.OrderConstraint;
 import org.quorate.model.Primitive;
 import org.quorate.model.Topology;
+import org.quorate.model.Value;
 import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Checker;
@@ -415,7 +416,12 @@ class ProblemsPanelTest {
                 cluster:
                   nodes: [{node: n1}]
                   operationDefaults: {on-fail: stop}
-                  resources: [{primitive: web, agent: ocf:pacemaker:Dummy, operations: [{name: monitor, interval: 10s, on-fail: block}]}]
+                  resources:
+                    - primitive: web
+                      agent: ocf:pacemaker:Dummy
+                      operations:
+                        - {name: start, interval: 0s, description: 'slow, on-fail is inherited'}
+                        - {name: monitor, interval: 10s, on-fail: block}
                 """));
         Frames.until(() -> window.finds("OPS-13"));
         window.settle();
@@ -426,6 +432,7 @@ class ProblemsPanelTest {
         window.settle();
         Frames.after(window.lookup("Edit in inspector").queryButton()::fire);
         assertThat(hasKeyboard(window, "#option-on-fail")).isTrue();
+        assertThat(window.lookup("#option-on-fail").queryComboBox().getValue()).isEqualTo(Optional.of(Value.of("block")));
         double open = window.lookup("#problems").queryListView().getHeight();
         window.openPanel("problems");
         window.tap(KeyCode.LEFT);

@@ -17,19 +17,25 @@ import org.quorate.model.Components;
 ///
 /// @param type     the record
 /// @param words    says of a record what its row does not show; empty: nothing
-public record Form<R extends Record>(Class<R> type, List<Section> sections, Function<R, String> words) {
+/// @param options  those of a record that the words name
+public record Form<R extends Record>(Class<R> type, List<Section> sections, Function<R, String> words, Function<R, Set<String>> options) {
 
     public Form {
         sections = List.copyOf(sections);
     }
 
     public Form(Class<R> type, List<Section> sections) {
-        this(type, sections, record -> "");
+        this(type, sections, record -> "", _ -> Set.of());
     }
 
     /// The same with words above its row.
     public Form<R> saying(Function<R, String> newWords) {
-        return new Form<>(type, sections, newWords);
+        return new Form<>(type, sections, newWords, options);
+    }
+
+    /// The same with words that name options.
+    public Form<R> saying(Function<R, String> newWords, Function<R, Set<String>> named) {
+        return new Form<>(type, sections, newWords, named);
     }
 
     /// @param title    empty: no heading
@@ -119,7 +125,7 @@ public record Form<R extends Record>(Class<R> type, List<Section> sections, Func
             }
         }
         rest.add(advanced(rare.toArray(Field[]::new)).folded());
-        return new Form<>(type, rest, words);
+        return new Form<>(type, rest, words, options);
     }
 
     /// The sections of some kinds. "General" loses its heading, because it opens the inspector.
@@ -127,7 +133,7 @@ public record Form<R extends Record>(Class<R> type, List<Section> sections, Func
         List<Section> kept = sections.stream().filter(section -> kinds.contains(section.kind()))
                 .map(section -> section.kind() == Kind.GENERAL ? new Section(Kind.GENERAL, "", section.fields()).when(section.applies()) : section)
                 .toList();
-        return new Form<>(type, kept, words);
+        return new Form<>(type, kept, words, options);
     }
 
     public Stream<Field> fields() {

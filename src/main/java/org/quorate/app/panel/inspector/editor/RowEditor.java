@@ -3,6 +3,7 @@ package org.quorate.app.panel.inspector.editor;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javafx.scene.Node;
@@ -19,6 +20,7 @@ public final class RowEditor<R extends Record> implements WideEditor<R> {
     private final Supplier<RecordEditor<R>> making;
     private Optional<RecordEditor<R>> details = Optional.empty();
     private Consumer<RecordEditor<R>> shown = _ -> { };
+    private Set<String> options = Set.of();
     private final Label words = new Label();
     private final VBox node = new VBox(words);
     private final boolean isSplit;
@@ -50,7 +52,7 @@ public final class RowEditor<R extends Record> implements WideEditor<R> {
     }
 
     private boolean has(String option) {
-        return (", " + words.getText()).contains(", " + option + " ")
+        return options.contains(option)
                 || (chief.node().lookup("#option-" + option + " .text-field") instanceof TextInputControl field && field.getLength() > 0);
     }
 
@@ -71,12 +73,14 @@ public final class RowEditor<R extends Record> implements WideEditor<R> {
 
     @Override
     public void showAll(List<R> values) {
+        options = values.size() == 1 ? form.options().apply(values.getFirst()) : Set.of();
         say(values.size() == 1 ? form.words().apply(values.getFirst()) : "");
         show(editor -> editor.showAll(values));
     }
 
     @Override
     public void showNothing(String hint) {
+        options = Set.of();
         say("");
         show(editor -> editor.showNothing(hint));
     }

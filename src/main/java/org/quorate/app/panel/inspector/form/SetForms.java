@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.quorate.agents.OptionCatalogue;
 import org.quorate.agents.Parameter;
 import org.quorate.app.panel.inspector.editor.Codec;
@@ -53,7 +54,7 @@ final class SetForms {
                         .help("CIB ID of another attribute set to reuse instead of defining this one"),
                 Field.of("id", "CIB ID", Editors.optionalText("generated on export")).help(ID_HELP),
                 Field.of("foreign", "Preserved XML", Editors.foreign()).help("XML that Quorate cannot edit. It is exported unchanged."))
-                .saying(Summary::of);
+                .saying(Summary::of, set -> set.score().isPresent() ? Set.of("score") : Set.of());
     }
 
     private static EditorType<List<Nv>> pairs(String... usual) {
@@ -84,7 +85,7 @@ final class SetForms {
                 Field.of("meta", "Meta attributes", KnownParameters.of("meta attribute", KnownOptions::ofOperations, sets())).help("Options that control how Pacemaker runs this operation"),
                 Field.of("id", "CIB ID", Editors.optionalText("generated on export")).help(ID_HELP),
                 Field.of("foreign", "Preserved XML", Editors.foreign()).help("XML that Quorate cannot edit. It is exported unchanged."))
-                .saying(SetForms::words);
+                .saying(SetForms::words, operation -> operation.options().keySet());
     }
 
     /// The options that have no field in the row.
