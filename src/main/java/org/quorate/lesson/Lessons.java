@@ -11,8 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -23,18 +21,6 @@ import org.quorate.platform.FileNames;
 public final class Lessons {
 
     private static final String RESOURCE = "/lessons";
-
-    /// The titles in release 697840f, in lower case, with the lessons' numbers. Commands may still use them.
-    private static final Map<String, String> FORMER_TITLES = Map.of(
-            "minute by minute", "03",
-            "the service that waits for ever", "04",
-            "two nodes, two triggers", "05",
-            "the arbiter in the ring", "06",
-            "the controller that went dark", "07",
-            "the rack with the majority", "08",
-            "a vote inside of a host", "10",
-            "no vote, but a fence", "11",
-            "144 nodes", "12");
 
     private Lessons() {
     }
@@ -82,7 +68,7 @@ public final class Lessons {
         if (folder.isPresent()) {
             return Optional.of(LessonFolder.read(folder.get()));
         }
-        String number = name.matches("[0-9]") ? "0" + name : FORMER_TITLES.getOrDefault(name.toLowerCase(Locale.ROOT), name);
+        String number = name.matches("[0-9]") ? "0" + name : name;
         return all().stream()
                 .filter(lesson -> lesson.name().equals(name) || lesson.name().startsWith(number + "-") || isTitled(lesson, name))
                 .findFirst();

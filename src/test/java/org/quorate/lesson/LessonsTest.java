@@ -271,21 +271,10 @@ class LessonsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            Read a cluster                   | 01
-            Count the votes                  | 02
-            Minute by minute                 | 03
-            The service that waits for ever  | 04
-            Two nodes, two triggers          | 05
-            The arbiter in the ring          | 06
-            The controller that went dark    | 07
-            The rack with the majority       | 08
-            Three roles of a virtual machine | 09
-            A vote inside of a host          | 10
-            No vote, but a fence             | 11
-            144 nodes                        | 12
-            Ten mistakes                     | 13
+            Read a cluster        | 01
+            failover step by step | 03
             """)
-    void aReleasedTitleStillSelectsItsLesson(String title, String number) throws IOException, UnusableFileException {
+    void aTitleSelectsItsLesson(String title, String number) throws IOException, UnusableFileException {
         assertThat(Lessons.named(title).orElseThrow().name()).startsWith(number + "-");
     }
 

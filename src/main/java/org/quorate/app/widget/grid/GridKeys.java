@@ -10,7 +10,7 @@ import org.quorate.compose.table.Table.Position;
 import org.quorate.importing.shell.ShellLines;
 import org.quorate.platform.OperatingSystem;
 
-/// Handles the keyboard of an [EditableGrid]. In the window, F8 and shortcuts with Shift keep their usual meaning.
+/// Handles the keyboard of an [EditableGrid]. Shortcuts with Shift keep their usual meaning, and so does F8 in the window.
 final class GridKeys<T extends Table<T>> {
 
     private static final int PAGE = 10;
@@ -92,7 +92,7 @@ final class GridKeys<T extends Table<T>> {
             case ESCAPE -> grid.cancelFill();
             case DELETE -> !grid.selectsRows() && run(grid::clear);
             case BACK_SPACE -> !(isMac && grid.selectsRows()) && run(grid::clear);
-            default -> event.isShortcutDown() && (inDialog || !shift) && shortcut(event);
+            default -> event.isShortcutDown() && !shift && shortcut(event);
         };
     }
 
@@ -101,8 +101,7 @@ final class GridKeys<T extends Table<T>> {
             case C -> run(grid::copy);
             case X -> run(grid::cut);
             case V -> (inDialog || !ShellLines.hasClusterChanges(EditableGrid.clipboard())) && run(grid::paste);
-            // Earlier releases continued a series in dialogs with Shift.
-            case D -> run(() -> grid.fillDown(event.isShiftDown()));
+            case D -> run(() -> grid.fillDown(false));
             // In the window, the command Fill series takes this key.
             case E -> inDialog && run(() -> grid.fillDown(true));
             case A -> run(grid::selectAll);

@@ -120,7 +120,7 @@ class FencingDialogTest {
         window.run(Command.FENCE_ALL);
         FencingUser user = new FencingUser(window);
 
-        window.write("10.0.9.1", 0).push(KeyCode.SHORTCUT, KeyCode.SHIFT, KeyCode.D);
+        window.write("10.0.9.1", 0).push(KeyCode.SHORTCUT, KeyCode.E);
 
         assertThat(user.grid().table().cell(new Position(2, 1)).text()).isEqualTo("10.0.9.3");
         window.fire("#fencing-cancel");
