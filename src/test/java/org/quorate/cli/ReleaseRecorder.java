@@ -13,18 +13,16 @@ final class ReleaseRecorder {
     private ReleaseRecorder() {
     }
 
-    /// @param arguments the name of the release's folder
     public static void main(String[] arguments) throws IOException {
-        Path release = ReleasedCall.RELEASES.resolve(arguments[0]);
         List<String> lines = new ArrayList<>();
-        for (ReleasedCall call : ReleasedCall.of(release)) {
+        for (ReleasedCall call : ReleasedCall.all()) {
             Path folder = Files.createTempDirectory("release");
             CommandsTest.Outcome answer = call.runIn(folder);
             lines.add(call.line());
             call.promisesOf(answer, folder).forEach(promise -> lines.add("    " + promise));
             PathUtils.deleteDirectory(folder);
         }
-        Files.write(release.resolve(ReleasedCall.FILE), lines);
-        Files.write(release.resolve(Keywords.FILE), Keywords.lines());
+        Files.write(ReleasedCall.RELEASE.resolve(ReleasedCall.FILE), lines);
+        Files.write(ReleasedCall.RELEASE.resolve(Keywords.FILE), Keywords.lines());
     }
 }

@@ -16,32 +16,32 @@ import org.quorate.spreadsheet.CsvText;
 import tools.jackson.databind.ObjectMapper;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
-/// A call in a release's `calls.txt`, with the promises of the release's answer. In a call with `&&`, the answer is that of the
+/// A call in the latest release's `calls.txt`, with the promises of the release's answer. In a call with `&&`, the answer is that of the
 /// exported script.
-record ReleasedCall(Path release, String line, List<String> promises) {
+record ReleasedCall(String line, List<String> promises) {
 
-    static final Path RELEASES = Path.of("src/test/resources/releases");
+    static final Path RELEASE = Path.of("src/test/resources/releases/3143fb333");
     static final String FILE = "calls.txt";
     private static final String THEN = " && ";
     private static final Pattern WORD = Pattern.compile("\"[^\"]*\"|\\S+");
     private static final String SKIP_EVERY_QUESTION = "\n".repeat(100);
 
-    static List<ReleasedCall> of(Path release) throws IOException {
-        return Stream.of(Files.readString(release.resolve(FILE)).split("\n(?=quorate )"))
+    static List<ReleasedCall> all() throws IOException {
+        return Stream.of(Files.readString(RELEASE.resolve(FILE)).split("\n(?=quorate )"))
                 .map(block -> block.lines().map(String::strip).toList())
-                .map(lines -> new ReleasedCall(release, lines.getFirst(), lines.subList(1, lines.size()))).toList();
+                .map(lines -> new ReleasedCall(lines.getFirst(), lines.subList(1, lines.size()))).toList();
     }
 
     /// Copies the release's files, since some calls change them.
     CommandsTest.Outcome runIn(Path folder) throws IOException {
-        PathUtils.copyDirectory(release, folder);
+        PathUtils.copyDirectory(RELEASE, folder);
         String[] arguments = words(line.split(THEN)[0], folder).skip(1).toArray(String[]::new);
         return CommandsTest.runWith(asks() ? SKIP_EVERY_QUESTION : "", arguments);
     }
 
     private static Stream<String> words(String command, Path folder) {
         return WORD.matcher(command).results().map(word -> word.group().replace("\"", ""))
-                .map(word -> word.matches(".*\\.(yaml|xml|conf|sh|csv|xlsx|d)|.*/") ? folder.resolve(word).toString() : word);
+                .map(word -> word.matches(".*\\.(yaml|xml|conf|sh|csv|xlsx|png|pdf|d)|.*/") ? folder.resolve(word).toString() : word);
     }
 
     boolean printsJson() {
@@ -94,6 +94,6 @@ record ReleasedCall(Path release, String line, List<String> promises) {
 
     @Override
     public String toString() {
-        return release.getFileName() + ": " + line;
+        return line;
     }
 }

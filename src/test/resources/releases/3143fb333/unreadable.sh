@@ -1,0 +1,2 @@
+pcs resource create web ocf:heartbeat:apache
+pcs no-such-command
