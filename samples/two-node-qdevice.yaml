@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../src/main/resources/schema/quorate-design-8.schema.json
 
-quorate: 4
+quorate: 8
 
 design:
   title: Two nodes and a quorum device

@@ -1,4 +1,4 @@
-quorate: 2
+quorate: 8
 
 design:
   title: A bundle and a colocation of sets

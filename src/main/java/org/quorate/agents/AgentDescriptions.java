@@ -73,18 +73,6 @@ public final class AgentDescriptions {
         return new AgentDescriptions(Stream.concat(added, lines.stream()).toList());
     }
 
-    /// Whether the well-formed statements of a profile use a verb or filter that format 4 introduced.
-    public static boolean needsFormat4(String statements) {
-        return AgentStatement.parseAll(statements, Verb.ofProfiles()).stream()
-                .anyMatch(each -> each.verb() == Verb.CONNECTS || each.words().stream().anyMatch(ResourceValues::needsFormat4));
-    }
-
-    /// Whether they use a trait that format 7 introduced.
-    public static boolean needsFormat7(String statements) {
-        return AgentStatement.parseAll(statements, Verb.ofProfiles()).stream()
-                .anyMatch(each -> each.verb() == Verb.IS && each.words().contains("keeps-data"));
-    }
-
     private Stream<AgentStatement> expanded(AgentStatement statement) {
         if (statement.verb() != Verb.LIKE) {
             return Stream.of(statement);

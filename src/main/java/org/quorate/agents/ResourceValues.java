@@ -20,7 +20,6 @@ record ResourceValues(AgentName agent, String id, Function<String, Optional<Stri
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{([\\w-]+)(?:=([^|{}]*))?(?:\\|(\\w+))?}");
     private static final Pattern URL = Pattern.compile("(?:\\w+://([\\d.]+).*)|([\\d.]+)");
     private static final List<String> FILTERS = List.of("count", "last", "stem", "host", "lower", "server", "port", "number");
-    private static final List<String> FILTERS_OF_FORMAT_4 = List.of("server", "port", "number");
     private static final Pattern SAP_INSTANCE = Pattern.compile("[^_]+_[A-Za-z]+(\\d\\d)_.*");
 
     /// @throws IllegalArgumentException if a placeholder is malformed
@@ -33,12 +32,6 @@ record ResourceValues(AgentName agent, String id, Function<String, Optional<Stri
         if (PLACEHOLDER.matcher(word).replaceAll("").chars().anyMatch(sign -> sign == '{' || sign == '}')) {
             throw new IllegalArgumentException("%s has a malformed placeholder. Use {NAME} or {NAME=DEFAULT}.".formatted(word));
         }
-    }
-
-    /// Whether a word has a filter that format 4 introduced.
-    static boolean needsFormat4(String word) {
-        return PLACEHOLDER.matcher(word).results()
-                .anyMatch(found -> found.group(3) != null && FILTERS_OF_FORMAT_4.contains(found.group(3)));
     }
 
     Optional<String> value(String parameter) {

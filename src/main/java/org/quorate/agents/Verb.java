@@ -70,7 +70,7 @@ public enum Verb {
     ROUTES(1),
     /// the DNS name that it publishes, and the address behind that name; only in the built-in catalogue
     PUBLISHES(2, List.of("name", "address")),
-    /// the purpose, ports and hosts of its traffic; in profiles since format 4
+    /// the purpose, ports and hosts of its traffic
     CONNECTS(2, words(Traffic.Kind.values())),
     /// the block device that it writes to; only in the built-in catalogue
     WRITES(1),

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.designfile.form.FormatVersion;
 import org.quorate.designfile.form.Reading;
 import org.quorate.designfile.yaml.Node.Mapping;
 import org.quorate.model.AclGroup;
@@ -131,7 +132,7 @@ record DesignDocument(int quorate, Info design, Intentions intentions, List<Serv
 
     static DesignDocument of(Design design) {
         Topology topology = design.topology();
-        return new DesignDocument(FormatVersion.NEWEST, design.info(), topology.intentions(), design.goals(), Physical.of(topology.elements()), Configuration.of(topology),
+        return new DesignDocument(FormatVersion.CURRENT, design.info(), topology.intentions(), design.goals(), Physical.of(topology.elements()), Configuration.of(topology),
                 design.diagram().spots(), design.settings(), design.scenarios());
     }
 
@@ -147,12 +148,12 @@ record DesignDocument(int quorate, Info design, Intentions intentions, List<Serv
     Read toDesign(Reading reading) {
         Topology written = new Topology(elements(), cluster.cluster(), intentions);
         Map<ElementId, Mapping> texts = reading.elements();
-        NodesByHost.Completed completed = reading.version() < FormatVersion.OF_SHORT_FORMS ? new NodesByHost.Completed(written, Set.of())
+        NodesByHost.Completed completed = !reading.hasShortForms() ? new NodesByHost.Completed(written, Set.of())
                 : NodesByHost.completed(written, node -> texts.get(node.id()).names());
-        List<Primitive> placed = reading.version() < FormatVersion.OF_SHORT_FORMS ? List.of()
+        List<Primitive> placed = !reading.hasShortForms() ? List.of()
                 : MachinesByName.completed(completed.topology(), primitive -> texts.get(primitive.id()).names());
         Topology onMachines = with(completed.topology(), placed);
-        List<Primitive> operated = reading.version() < FormatVersion.OF_SHORT_FORMS ? List.of()
+        List<Primitive> operated = !reading.hasShortForms() ? List.of()
                 : OperationsByAgent.completed(onMachines, primitive -> texts.get(primitive.id()).names());
         Topology complete = with(onMachines, operated);
         List<Primitive> resources = Stream.concat(placed.stream(), operated.stream()).toList();

@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.designfile.form.ElementList;
+import org.quorate.designfile.form.FormatVersion;
 import org.quorate.designfile.yaml.Comments;
 import org.quorate.designfile.yaml.InPlace;
 import org.quorate.designfile.yaml.MergePath;
@@ -55,20 +56,17 @@ public final class DesignMerge {
         this.base = base;
         this.ours = ours;
         this.theirs = theirs;
-        int version = Math.max(FormatVersion.of(ours.design()), FormatVersion.of(theirs.design()));
         Design our = renamed(ours.design(), base.design(), List.of(theirs.design()));
         Design their = numbered(renamed(theirs.design(), base.design(), List.of(ours.design())), numberless(theirs), our);
         our = numbered(our, numberless(ours), their);
         sides = List.of(our, their);
         Design begun = renamed(base.design(), base.design(), sides);
         Set<String> following = followingDevices();
-        Mapping was = ShortForms.without(DesignText.tree(begun, version), following);
-        Mapping ourTree = ShortForms.without(DesignText.tree(our, version), following);
-        Mapping theirTree = ShortForms.without(DesignText.tree(their, version), following);
+        Mapping was = ShortForms.without(DesignText.tree(begun), following);
+        Mapping ourTree = ShortForms.without(DesignText.tree(our), following);
+        Mapping theirTree = ShortForms.without(DesignText.tree(their), following);
         objects = side -> TreeMerge.merge(was, ourTree, theirTree, RULES, side);
-        int newest = Math.max(version, Math.max(ours.version(), theirs.version()));
-        List<DesignText.Parsed> whole = List.of(written(inVersion(newest, base), begun), written(inVersion(newest, ours), our),
-                written(inVersion(newest, theirs), their));
+        List<DesignText.Parsed> whole = List.of(written(raised(base), begun), written(raised(ours), our), written(raised(theirs), their));
         RangeCuts cuts = RangeCuts.madeIn(whole.get(0).shortForms(), List.of(whole.get(1).shortForms(), whole.get(2).shortForms()));
         Optional<List<DesignText.Parsed>> cut = cutAlike(whole, cuts);
         // New names can cut a range in the base too. The side that gave them keeps its range, unless the texts then conflict.
@@ -104,14 +102,16 @@ public final class DesignMerge {
                 .map(ElementId::value).collect(Collectors.toSet());
     }
 
-    /// A side whose text says the same in a later version, in which some of its words may mean something else.
-    private static DesignText.Parsed inVersion(int version, DesignText.Parsed side) {
-        if (side.version() < FormatVersion.LEAST || side.version() >= version) {
+    /// A side whose text says the same in the current version, in which some of its words may mean something else.
+    private static DesignText.Parsed raised(DesignText.Parsed side) {
+        if (side.version() == FormatVersion.CURRENT) {
             return side;
         }
         Mapping old = DesignText.tree(side.design(), side.version());
-        return InPlace.change(side.comments().text(), old, DesignText.tree(side.design(), version), side.comments())
-                .flatMap(TextChange::parsed).orElse(side);
+        Optional<String> inPlace = side.version() < FormatVersion.FIRST ? Optional.empty()
+                : InPlace.change(side.comments().text(), old, DesignText.tree(side.design()), side.comments());
+        return inPlace.flatMap(TextChange::parsed).or(() -> TextChange.parsed(DesignText.print(side.design(), side.comments())))
+                .orElse(side);
     }
 
     /// The text of a side, with what the other one calls otherwise.
@@ -250,7 +250,6 @@ public final class DesignMerge {
     /// Whether a text says once for several elements what the other one may have changed for all, or for more of them. What both mean
     /// then stands in the lines and not in the elements.
     private boolean isSaidOnce() {
-        return areCutAlike && base.version() == ours.version() && base.version() == theirs.version()
-                && (ours.shortForms().isSaidOnce() || theirs.shortForms().isSaidOnce());
+        return areCutAlike && (ours.shortForms().isSaidOnce() || theirs.shortForms().isSaidOnce());
     }
 }

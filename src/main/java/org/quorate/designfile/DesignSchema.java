@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import org.quorate.designfile.form.Definitions;
+import org.quorate.designfile.form.FormatVersion;
 import tools.jackson.core.util.DefaultIndenter;
 import tools.jackson.core.util.DefaultPrettyPrinter;
 import tools.jackson.databind.ObjectMapper;
@@ -13,7 +14,7 @@ import tools.jackson.databind.ObjectMapper;
 public final class DesignSchema {
 
     /// Where the published schema is on the class path.
-    public static final String RESOURCE = "/schema/quorate-design-" + FormatVersion.NEWEST + ".schema.json";
+    public static final String RESOURCE = "/schema/quorate-design-" + FormatVersion.CURRENT + ".schema.json";
 
     private DesignSchema() {
     }
@@ -23,7 +24,7 @@ public final class DesignSchema {
         Definitions definitions = new Definitions();
         Map<String, Object> root = new LinkedHashMap<>();
         root.put("$schema", "https://json-schema.org/draft/2020-12/schema");
-        root.put("title", "Quorate design, version " + FormatVersion.NEWEST);
+        root.put("title", "Quorate design, version " + FormatVersion.CURRENT);
         root.putAll(DocumentForms.DOCUMENT.schema(definitions).keywords());
         root.put("$defs", new TreeMap<>(definitions.all()));
         DefaultPrettyPrinter printer = new DefaultPrettyPrinter().withObjectIndenter(new DefaultIndenter("  ", "\n"));

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.quorate.designfile.form.FormatVersion;
 import org.quorate.designfile.form.ItemLimit;
 import org.quorate.designfile.form.Reading;
 import org.quorate.designfile.yaml.CommentFitting;
@@ -144,8 +145,8 @@ public final class DesignText {
         return labels;
     }
 
-    /// The text that a design came from, changed only where the design has changed. A text of version 0, which has other keys, is written
-    /// in the program's own form, as is a design that came from none.
+    /// The text that a design came from, changed only where the design has changed. A text that changes gets the current version.
+    /// A text of version 0, which has other keys, is written in the program's own form, as is a design that came from none.
     ///
     /// @param comments what the text had beside the design
     public static String write(Design design, Comments comments) {
@@ -166,31 +167,37 @@ public final class DesignText {
 
     /// A text in the program's own form, which goes on saying once what it says once.
     public static String format(Parsed parsed) {
-        return inVersionOrUnchanged(parsed, FormatVersion.whenFormatted(parsed), version -> formatted(parsed, version, new Problems()));
+        return unchangedOrRaised(parsed, version -> formatted(parsed, version, new Problems()));
     }
 
     /// The same as [#format], with one entry for each object.
     public static String expand(Parsed parsed) {
-        return inVersionOrUnchanged(parsed, FormatVersion.whenExpanded(parsed),
-                version -> YamlPrinter.print(tree(parsed.design(), version), parsed.comments()));
+        return unchangedOrRaised(parsed, version -> YamlPrinter.print(tree(parsed.design(), version), parsed.comments()));
     }
 
-    /// A version line that could be raised is no reason to change a text.
-    private static String inVersionOrUnchanged(Parsed parsed, int version, IntFunction<String> printer) {
+    /// An earlier version line is no reason to change a text.
+    private static String unchangedOrRaised(Parsed parsed, IntFunction<String> printer) {
         String text = parsed.comments().text();
-        boolean couldBeRaised = parsed.version() >= FormatVersion.LEAST && parsed.version() < version;
-        return couldBeRaised && printer.apply(parsed.version()).equals(text) ? text : printer.apply(version);
+        boolean isEarlier = parsed.version() >= FormatVersion.FIRST && parsed.version() < FormatVersion.CURRENT;
+        return isEarlier && printer.apply(parsed.version()).equals(text) ? text : printer.apply(versionAfterChange(parsed));
+    }
+
+    /// Returns the current version, unless the changed text would not open: only version 1 accepts a literal `{n}` in an address.
+    static int versionAfterChange(Parsed parsed) {
+        boolean canBeRaised = parsed.version() != FormatVersion.FIRST
+                || TextChange.parsed(print(parsed.design(), Comments.NONE)).isPresent();
+        return canBeRaised ? FormatVersion.CURRENT : FormatVersion.FIRST;
     }
 
     /// Which comments do not stay where they are in [#format].
     public static List<FileProblem> movedByFormat(Parsed parsed) {
         Problems problems = new Problems();
-        formatted(parsed, FormatVersion.whenFormatted(parsed), problems);
+        formatted(parsed, versionAfterChange(parsed), problems);
         return parsed.shortForms().isEmpty() ? parsed.warnings() : problems.warnings();
     }
 
     private static String formatted(Parsed parsed, int version, Problems problems) {
-        if (parsed.version() < FormatVersion.LEAST || parsed.comments().text().isEmpty()) {
+        if (parsed.version() < FormatVersion.FIRST || parsed.comments().text().isEmpty()) {
             return print(parsed.design(), parsed.comments());
         }
         YamlReader.Document document = YamlReader.read(parsed.comments().text(), new Problems()).orElseThrow();
@@ -202,20 +209,12 @@ public final class DesignText {
 
     /// The design as the program writes it.
     static Mapping tree(Design design) {
-        Mapping written = written(design);
-        return inVersion(written, design, FormatVersion.of(written, design));
+        return tree(design, FormatVersion.CURRENT);
     }
 
-    /// @param version in which it is written, which need not be the design's own
+    /// The design as a text of some version says it. A version with short forms has to deny those that are not meant.
     static Mapping tree(Design design, int version) {
-        return inVersion(written(design), design, version);
-    }
-
-    static Mapping written(Design design) {
-        return (Mapping) DocumentForms.DOCUMENT.write(DesignDocument.of(design));
-    }
-
-    private static Mapping inVersion(Mapping written, Design design, int version) {
+        Mapping written = (Mapping) DocumentForms.DOCUMENT.write(DesignDocument.of(design));
         Mapping tree = written.with("quorate", Scalar.bare(version));
         return version < FormatVersion.OF_SHORT_FORMS ? tree : ShortForms.denied(tree, design.topology());
     }

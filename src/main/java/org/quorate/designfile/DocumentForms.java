@@ -12,6 +12,7 @@ import org.quorate.designfile.form.Definitions;
 import org.quorate.designfile.form.ElementList;
 import org.quorate.designfile.form.Field;
 import org.quorate.designfile.form.Form;
+import org.quorate.designfile.form.FormatVersion;
 import org.quorate.designfile.form.Forms;
 import org.quorate.designfile.form.Reading;
 import org.quorate.designfile.form.RecordForm;
@@ -43,17 +44,17 @@ final class DocumentForms {
             Field.optional("pcs", Forms.TEXT, "The target pcs version: \"0.10\", \"0.11\" (the default) or \"0.12\"."),
             Field.withDefault("notes", Forms.TEXT, "", "Free-text notes."),
             Field.withDefault("listedTasks", Forms.lines(new TaskForm()), List.of(), "The tasks outside the cluster.")
-                    .as("outside").since(3)).inLines();
+                    .as("outside")).inLines();
 
     static final RecordForm<Intentions> INTENTIONS = RecordForm.of(Intentions.class, "intentions", "The availability goals of the cluster.",
             Field.optional("survive", Forms.WHOLE_NUMBER, "The number of simultaneous cluster node failures to tolerate."),
             Field.optional("failOver", Forms.WHOLE_NUMBER, "The maximum failover time after any failure, also of a rack or site, in seconds."),
             Field.flag("liveMigration", "Whether virtual machines must support live migration."),
             Field.flag("siteFailOver", "Whether failover must be automatic when a site is lost."),
-            Field.optional("guestMemory", Forms.size("MiB"), "The memory of a new guest in MiB. Default: that of most guests.").since(3),
-            Field.optional("guestCpus", Forms.WHOLE_NUMBER, "The CPUs of a new guest. Default: those of most guests.").since(3),
-            Field.optional("headroomNodes", Forms.WHOLE_NUMBER, "Also calculate headroom for the loss of this many nodes.").since(3),
-            Field.optional("headroomRacks", Forms.WHOLE_NUMBER, "Also calculate headroom for the loss of this many racks.").since(3)).inLines();
+            Field.optional("guestMemory", Forms.size("MiB"), "The memory of a new guest in MiB. Default: that of most guests."),
+            Field.optional("guestCpus", Forms.WHOLE_NUMBER, "The CPUs of a new guest. Default: those of most guests."),
+            Field.optional("headroomNodes", Forms.WHOLE_NUMBER, "Also calculate headroom for the loss of this many nodes."),
+            Field.optional("headroomRacks", Forms.WHOLE_NUMBER, "Also calculate headroom for the loss of this many racks.")).inLines();
 
     private static final RecordForm<Physical> TOPOLOGY = RecordForm.of(Physical.class, "topology", "The physical infrastructure.",
             list("sites", PhysicalForms.SITE, "The sites."),
@@ -111,8 +112,7 @@ final class DocumentForms {
             Field.optional("validateWith", Forms.TEXT, "The schema of an imported CIB (validate-with). Default: the schema of the target version."),
             Field.texts("cibAttributes", "Other attributes of an imported `<cib>` element."),
             Field.list("sections", Forms.TEXT, "The sections of an imported CIB, if they differ from the usual sections or order."),
-            Field.list("unknown", Forms.word(ClusterPart.class), "The parts of the cluster that were missing from the import. Rules that need them are skipped.")
-                    .since(2),
+            Field.list("unknown", Forms.word(ClusterPart.class), "The parts of the cluster that were missing from the import. Rules that need them are skipped."),
             Field.withDefault("corosync", COROSYNC, Corosync.DEFAULT, "The Corosync options."),
             list("quorumDevices", NodeForms.QUORUM_DEVICE, "The quorum device. Only one is used."),
             Field.optional("sbd", SBD, "The SBD settings."),
@@ -137,11 +137,9 @@ final class DocumentForms {
             Field.flag("folded", "Whether the object is collapsed."),
             Field.flag("locked", "Whether the position is locked."),
             Field.withDefault("lanes", Forms.map(Optional::of, line -> line, Forms.list(Forms.WHOLE_NUMBER), Style.FLOW), Map.of(),
-                    "Manually moved lines from this object: the offset of each inner segment, in lanes to the right or down.")
-                    .since(2),
+                    "Manually moved lines from this object: the offset of each inner segment, in lanes to the right or down."),
             Field.withDefault("bends", Forms.map(Optional::of, line -> line, Forms.list(Forms.NUMBER), Style.FLOW), Map.of(),
-                    "Extra bends in lines from this object, as positions on the automatic route: 1.4 is 40 % along the second segment.")
-                    .since(2));
+                    "Extra bends in lines from this object, as positions on the automatic route: 1.4 is 40 % along the second segment."));
 
     private static final Form<LocalDate> DATE = Forms.scalar("a date such as 2030-12-31", DocumentForms::day, Scalar::bare,
             Schema.TEXT.with("pattern", "^\\d{4}-\\d{2}-\\d{2}$"));
@@ -150,27 +148,25 @@ final class DocumentForms {
             Field.required("rule", Forms.TEXT, "The rule ID, such as FEN-03."),
             Field.optional("object", Forms.ID, "The name or ID of the object. Default: all findings of the rule."),
             Field.withDefault("reason", Forms.TEXT, "", "The reason for accepting the finding."),
-            Field.withDefault("by", Forms.TEXT, "", "The person who accepted the finding.").since(2),
-            Field.optional("until", DATE, "The expiry date, on which the finding is reported again. Default: no expiry.").since(2),
-            Field.optional("failure", Forms.TEXT, "For GOAL-01, the accepted failure, such as `array-a`. Default: any failure.").since(4));
+            Field.withDefault("by", Forms.TEXT, "", "The person who accepted the finding."),
+            Field.optional("until", DATE, "The expiry date, on which the finding is reported again. Default: no expiry."),
+            Field.optional("failure", Forms.TEXT, "For GOAL-01, the accepted failure, such as `array-a`. Default: any failure."));
 
     static final RecordForm<Settings> SETTINGS = RecordForm.of(Settings.class, "settings", "The settings for checking the design.",
             Field.withDefault("waivers", Forms.lines(WAIVER), List.of(), "The accepted findings."),
             Field.texts("severities", "Severity overrides: maps rule IDs to `error`, `warning`, `info` or `off`."),
-            Field.optional("profile", Forms.TEXT, "The file with custom rules and severities, relative to the folder of the design.")
-                    .since(2)).inLines();
+            Field.optional("profile", Forms.TEXT, "The file with custom rules and severities, relative to the folder of the design.")).inLines();
 
     /// Editors begin a new file with the newest.
     private static final Form<Integer> VERSION =
-            Forms.described(Forms.WHOLE_NUMBER, Schema.of("default", FormatVersion.NEWEST));
+            Forms.described(Forms.WHOLE_NUMBER, Schema.of("default", FormatVersion.CURRENT));
 
     /// The whole file.
     static final RecordForm<DesignDocument> DOCUMENT = RecordForm.of(DesignDocument.class, "a design", "A Quorate design of one cluster.",
-            Field.required("quorate", VERSION, "The version of this file format: %d, or up to %d for a design with newer keys."
-                    .formatted(FormatVersion.LEAST, FormatVersion.NEWEST)),
+            Field.required("quorate", VERSION, "The version of this file format. Quorate writes %d.".formatted(FormatVersion.CURRENT)),
             Field.withDefault("design", INFO, Info.EMPTY, "The title, author and target versions of the design."),
             Field.withDefault("intentions", INTENTIONS, Intentions.NONE, "The availability goals of the cluster."),
-            Field.withDefault("goals", Forms.lines(GoalForms.GOAL), List.of(), "The failures that each service must survive.").since(4),
+            Field.withDefault("goals", Forms.lines(GoalForms.GOAL), List.of(), "The failures that each service must survive."),
             Field.withDefault("topology", TOPOLOGY, Physical.NONE, "The physical infrastructure: sites, racks, power, networks, hosts and virtual machines."),
             Field.withDefault("cluster", CLUSTER, Configuration.NONE, "The Corosync and Pacemaker configuration."),
             Field.withDefault("diagram", Forms.map(DocumentForms::id, ElementId::value, SPOT, Style.BLOCK), Map.of(),

@@ -21,13 +21,12 @@ final class GoalForms {
 
     static final RecordForm<ServiceGoal> GOAL = RecordForm.of(ServiceGoal.class, "a goal", "The failures that some services must survive.",
             Field.list("services", Forms.TEXT, "Resources or tags. Default: all services that no other goal names."),
-            Field.required("survive", Forms.list(Forms.since(5, FailureKind.RESTARTS::contains, KIND)),
-                    "The kinds of failure. `return` and `cold-start` need format version 5."),
+            Field.required("survive", Forms.list(KIND), "The kinds of failure."),
             Field.optional("within", Forms.WHOLE_NUMBER, "The longest typical downtime, in seconds."),
             Field.optional("instances", Forms.WHOLE_NUMBER, "The number of instances that a clone needs. Default: 1."),
             Field.flag("duringMaintenance",
                     "Whether the goal also applies while any one other cluster node or remote node is out of service."),
-            Field.withDefault("loseData", Forms.FLAG, true, "If false, a failure that may lose committed data misses the goal.").since(5));
+            Field.withDefault("loseData", Forms.FLAG, true, "If false, a failure that may lose committed data misses the goal."));
 
     private GoalForms() {
     }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import org.quorate.designfile.form.FormatVersion;
 import org.quorate.designfile.yaml.Node;
 import org.quorate.designfile.yaml.Node.Entry;
 import org.quorate.designfile.yaml.Node.Mapping;
@@ -32,15 +33,15 @@ final class Migrations {
     static Optional<Migrated> toCurrent(Node root, Problems problems) {
         Optional<Node> version = root instanceof Mapping mapping ? mapping.value("quorate") : Optional.empty();
         if (version.isEmpty()) {
-            problems.error(root.place(), "This file is not a Quorate design. A design begins with the line 'quorate: %d'.".formatted(FormatVersion.LEAST));
+            problems.error(root.place(), "This file is not a Quorate design. A design begins with the line 'quorate: %d'.".formatted(FormatVersion.CURRENT));
             return Optional.empty();
         }
         Optional<Integer> number = version.get() instanceof Scalar scalar ? number(scalar.text()) : Optional.empty();
         if (number.isEmpty()) {
-            problems.error(version.get().place(), "The key quorate specifies the file format version. Expected a number up to %d.".formatted(FormatVersion.NEWEST));
-        } else if (number.get() > FormatVersion.NEWEST) {
+            problems.error(version.get().place(), "The key quorate specifies the file format version. Expected a number up to %d.".formatted(FormatVersion.CURRENT));
+        } else if (number.get() > FormatVersion.CURRENT) {
             problems.error(version.get().place(), "The file was created by a newer Quorate (format version %d; this release reads up to %d). Upgrade Quorate."
-                    .formatted(number.get(), FormatVersion.NEWEST));
+                    .formatted(number.get(), FormatVersion.CURRENT));
         } else {
             return Optional.of(migrated((Mapping) root, number.get()));
         }
@@ -56,7 +57,7 @@ final class Migrations {
         for (UnaryOperator<Mapping> step : STEPS.subList(from, STEPS.size())) {
             tree = step.apply(tree);
         }
-        return new Migrated(from == FormatVersion.NEWEST ? tree : changed(tree, "quorate", _ -> Scalar.bare(FormatVersion.NEWEST)), from);
+        return new Migrated(from == FormatVersion.CURRENT ? tree : changed(tree, "quorate", _ -> Scalar.bare(FormatVersion.CURRENT)), from);
     }
 
     /// Version 0, the form of the first drafts, called virtual machines `vms` and wrote positions as `{x: 10, y: 20}`.

@@ -30,15 +30,15 @@ final class NodeForms {
             Field.optional("votes", Forms.WHOLE_NUMBER, "The node's quorum votes. Default: 1."),
             Field.texts("corosync", "Other options of the node in the Corosync node list, including `name` if it differs from the name in the CIB."),
             ATTRIBUTES, UTILIZATION,
-            Field.optional("platform", Forms.TEXT, PLATFORM).since(2),
-            Field.list("deviations", Forms.TEXT, "The options that differ in this node's own corosync.conf, as found by an import.").since(2),
+            Field.optional("platform", Forms.TEXT, PLATFORM),
+            Field.list("deviations", Forms.TEXT, "The options that differ in this node's own corosync.conf, as found by an import."),
             new Remark(NodesByHost.AS_WRITTEN, "Whether to use only the keys specified here. Otherwise, machine, addresses and "
                     + "node ID are derived from the host of the same name (since format version 2)."),
             NvForms.FOREIGN);
 
     private static final RecordForm<RemoteNodeEntry> ENTRY = RecordForm.element(RemoteNodeEntry.class, "entry",
             "Attributes, utilization and platform of a remote or guest node. The node itself is defined by its resource.",
-            ATTRIBUTES, UTILIZATION, Field.optional("platform", Forms.TEXT, PLATFORM).since(6), NvForms.FOREIGN);
+            ATTRIBUTES, UTILIZATION, Field.optional("platform", Forms.TEXT, PLATFORM), NvForms.FOREIGN);
 
     static final Choice<ClusterElement> NODES = Choice.of(NODE, ENTRY, unmodelled("nodes"));
 

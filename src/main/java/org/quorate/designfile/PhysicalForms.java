@@ -40,25 +40,25 @@ final class PhysicalForms {
 
     static final RecordForm<Port> PORT = port(Forms.reference(Switch.class), "The switch that the port is connected to.");
     private static final RecordForm<Port> HOST_PORT = port(Forms.reference(Switch.class, Host.class),
-            "The switch that the port is connected to, or, since format version 8, the host at the other end of a direct cable.")
+            "The switch that the port is connected to, or the host at the other end of a direct cable.")
             .defined("HostPort");
 
     private static final Field<?> SUPPLIES = Field.list("supplies", SUPPLY, "The power supply units.");
     private static final Field<?> PORTS = Field.list("ports", PORT, "The connections to networks.");
     private static final Field<?> INTERFACES = Field.texts("interfaces", "The network interfaces by name, each with its addresses, "
-            + "separated by spaces: 192.0.2.11/24. A list that includes lo is complete. Unknown if omitted.").since(6);
+            + "separated by spaces: 192.0.2.11/24. A list that includes lo is complete. Unknown if omitted.");
     private static final Field<?> RESOLVES =
-            Field.texts("resolves", "The addresses to which this system resolves host names, as in /etc/hosts.").since(6);
+            Field.texts("resolves", "The addresses to which this system resolves host names, as in /etc/hosts.");
 
     static final RecordForm<Site> SITE = RecordForm.element(Site.class, "name", "A data centre or other location that can fail independently.",
             Field.optional("gateway", Forms.FLAG,
-                    "Whether clients and routed traffic reach the site without its cables to other sites. Unknown if omitted.").since(6));
+                    "Whether clients and routed traffic reach the site without its cables to other sites. Unknown if omitted."));
 
     static final RecordForm<SiteLink> SITE_LINK = RecordForm.element(SiteLink.class, "name", "The connection between two sites.",
             Field.required("from", Forms.reference(Site.class), "One site."),
             Field.required("to", Forms.reference(Site.class), "The other site."),
             Field.optional("roundTrip", Forms.NUMBER, "The round-trip time in milliseconds."),
-            Field.list("networks", Forms.reference(Network.class), "The networks that the link carries. Default: all.").since(4));
+            Field.list("networks", Forms.reference(Network.class), "The networks that the link carries. Default: all."));
 
     static final RecordForm<Rack> RACK = RecordForm.element(Rack.class, "name", "A rack.",
             Field.optional("site", Forms.reference(Site.class), "The site where the rack is located."));
@@ -81,14 +81,13 @@ final class PhysicalForms {
             Field.required("purpose", Forms.word(Network.Purpose.class), "The purpose of the network. The cluster network carries Corosync traffic."),
             Field.optional("subnet", Forms.TEXT, "The addresses, in CIDR form: 10.0.0.0/24."),
             Field.flag("bonded", "Whether hosts connect through bonded interfaces on two switches."),
-            Field.list("openPorts", Forms.TEXT, "The ports that firewalls allow on this network: 5405/udp, 5405-5412/udp, high-availability. Unknown if omitted.")
-                    .since(2));
+            Field.list("openPorts", Forms.TEXT, "The ports that firewalls allow on this network: 5405/udp, 5405-5412/udp, high-availability. Unknown if omitted."));
 
     static final RecordForm<Switch> SWITCH = RecordForm.element(Switch.class, "name", "A network switch.",
             Field.optional("place", PLACE, "The rack or site where the object is located."),
             Field.list("networks", Forms.reference(Network.class), "The networks that the switch carries."),
             Field.list("uplinks", another(Switch.class, "%s has an uplink to itself. List only other switches in uplinks."),
-                    "The switches that this switch is connected to. Switches without uplinks are connected to each other.").since(4),
+                    "The switches that this switch is connected to. Switches without uplinks are connected to each other."),
             SUPPLIES);
 
     private static final RecordForm<ManagementController> CONTROLLER = RecordForm.of(ManagementController.class, "a BMC",
@@ -97,7 +96,7 @@ final class PhysicalForms {
             Field.optional("port", PORT, "The network connection of the BMC."),
             Field.optional("power", POWER, "The BMC's own PDU or power feed. Default: the power supplies of the host."),
             Field.optional("sharedPort", Forms.WHOLE_NUMBER,
-                    "The port of the host that the BMC uses instead of its own, from 1. The BMC is unreachable if that port fails.").since(6));
+                    "The port of the host that the BMC uses instead of its own, from 1. The BMC is unreachable if that port fails."));
 
     static final RecordForm<Host> HOST = RecordForm.element(Host.class, "name", "A physical host.",
             Field.optional("place", PLACE, "The rack or site where the object is located."),
@@ -110,11 +109,11 @@ final class PhysicalForms {
 
     static final RecordForm<VirtualMachine> VIRTUAL_MACHINE = RecordForm.element(VirtualMachine.class, "name", "A virtual machine.",
             Field.optional("host", Forms.reference(Host.class), "The host that runs the virtual machine. Omit for virtual machines that the cluster manages."),
-            Field.optional("zone", Forms.reference(Site.class), "The site that is the cloud zone of a virtual machine without a host.").since(3),
+            Field.optional("zone", Forms.reference(Site.class), "The site that is the cloud zone of a virtual machine without a host."),
             Field.optional("cores", Forms.WHOLE_NUMBER, "The number of virtual processors."),
             Field.optional("memory", Forms.size("MiB"), "The memory, in MiB."),
             Field.list("storage", Forms.reference(SharedStorage.class), "The shared storage that holds the disks. Local or unknown if omitted."),
-            Field.list("disks", Forms.TEXT, "The paths of the image files and block devices on the host. Unknown if omitted.").since(3),
+            Field.list("disks", Forms.TEXT, "The paths of the image files and block devices on the host. Unknown if omitted."),
             Field.flag("drifting", "Whether the hypervisor may migrate the virtual machine automatically."),
             Field.optional("reserved", Forms.FLAG, "Whether CPU and memory are reserved. Unknown if omitted."),
             PORTS, INTERFACES, RESOLVES);
@@ -125,13 +124,12 @@ final class PhysicalForms {
             Field.optional("size", Forms.size("GiB"), "The size, in GiB."),
             Field.list("users", Forms.reference(Machine.class), "The hosts and virtual machines that can access the volume. Default: all."),
             Field.list("mirrors", another(SharedStorage.class, "The volume is already on %s. List only other storage in mirrors."),
-                    "The other storages that hold a copy of the volume. Any reachable copy serves.").since(4),
-            Field.optional("witness", Forms.reference(Site.class), "The site of the mirror's witness (mediator or tiebreaker). Unknown if omitted.")
-                    .since(6));
+                    "The other storages that hold a copy of the volume. Any reachable copy serves."),
+            Field.optional("witness", Forms.reference(Site.class), "The site of the mirror's witness (mediator or tiebreaker). Unknown if omitted."));
 
     static final RecordForm<SharedStorage> STORAGE = RecordForm.element(SharedStorage.class, "name", "Storage that several hosts share.",
             Field.optional("place", Forms.reference(Rack.class, Site.class, Machine.class),
-                    "The rack or site where the storage is located, or, since format version 4, the host or VM that serves it."),
+                    "The rack or site where the storage is located, or the host or VM that serves it."),
             Field.optional("protocol", Forms.TEXT, "The protocol, such as iSCSI, FC or NFS."),
             Field.list("luns", new CheckedForm<>(LUN, PhysicalForms::refuseRange), "The volumes."),
             SUPPLIES, PORTS);

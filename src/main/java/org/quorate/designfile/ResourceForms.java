@@ -67,11 +67,10 @@ final class ResourceForms {
             Field.optional("start", SECONDS, "The typical start time, in seconds."),
             Field.optional("stop", SECONDS, "The typical stop time, in seconds."),
             Field.optional("promote", SECONDS, "The typical promote time, in seconds."),
-            Field.optional("demote", SECONDS, "The typical demote time, in seconds.").since(5),
-            Field.optional("migrate", SECONDS, "The typical time of a live migration, in seconds.").since(5),
-            Field.optional("boot", SECONDS, "The seconds from the end of a VM's start until its system serves. Default: 35.").since(5),
-            Field.optional("grace", SECONDS, "The seconds for which clients still wait after the start. Default: that of the agent.")
-                    .since(5));
+            Field.optional("demote", SECONDS, "The typical demote time, in seconds."),
+            Field.optional("migrate", SECONDS, "The typical time of a live migration, in seconds."),
+            Field.optional("boot", SECONDS, "The seconds from the end of a VM's start until its system serves. Default: 35."),
+            Field.optional("grace", SECONDS, "The seconds for which clients still wait after the start. Default: that of the agent."));
 
     private static final RecordForm<Primitive> PRIMITIVE = RecordForm.element(Primitive.class, "primitive",
             "A single resource: a service, a virtual machine, a remote node's connection, a fence device.",
@@ -83,7 +82,7 @@ final class ResourceForms {
             PARAMETERS, META,
             NvForms.field("utilization", "The capacity that the resource requires (utilization attributes)."),
             OPERATIONS,
-            Field.withDefault("times", TIMES, TypicalTimes.UNKNOWN, "The typical durations of operations, for predictions.").since(3),
+            Field.withDefault("times", TIMES, TypicalTimes.UNKNOWN, "The typical durations of operations, for predictions."),
             Field.optional("wiring", WIRING, "The power and network connections of a fence device."),
             new Remark(NodesByHost.AS_WRITTEN, "Whether an omitted `machine` means none. Otherwise, a remote or guest node uses the host or virtual machine "
                     + "of the same name (since format version 2)."),
@@ -105,7 +104,7 @@ final class ResourceForms {
             Field.required("child", Forms.TEXT, "The name of the primitive or group that is cloned.").as("of"),
             PARAMETERS, META,
             Field.flag("master", "Whether the CIB uses the legacy `<master>` element, which Pacemaker 3.0 does not support."),
-            Field.list("replicas", REPLICA, "The replication settings of a promotable clone. Predictions use them; they are not exported.").since(3),
+            Field.list("replicas", REPLICA, "The replication settings of a promotable clone. Predictions use them; they are not exported."),
             NvForms.FOREIGN);
 
     private static final RecordForm<Template> TEMPLATE = RecordForm.element(Template.class, "template", "A resource template: settings that several primitives share.",

@@ -12,13 +12,13 @@ public final class ScenarioForms {
             "The expected result of a scenario. Only the specified keys are tested.",
             Field.optional("quorate", Forms.FLAG, "Whether a partition keeps quorum."),
             Field.texts("runs", "Resource instances that must be running afterwards, each with its node, or `any` for any node."),
-            Field.texts("promoted", "Promotable resources, each with the node on which it must be promoted, `any` or `none`.").since(3),
+            Field.texts("promoted", "Promotable resources, each with the node on which it must be promoted, `any` or `none`."),
             Field.list("stopped", Forms.TEXT, "Resource instances that must be stopped afterwards."),
             Field.list("fenced", Forms.TEXT, "Nodes that are fenced in the last step."),
             Field.list("unfenceable", Forms.TEXT, "Nodes that need fencing in the last step but cannot be fenced."),
-            Field.withDefault("nobodyFenced", Forms.FLAG, false, "Whether the last step requires no fencing.").since(2),
+            Field.withDefault("nobodyFenced", Forms.FLAG, false, "Whether the last step requires no fencing."),
             Field.optional("within", Forms.WHOLE_NUMBER,
-                    "The limit, in seconds, for the typical time until the cluster is stable after the last step.").since(2));
+                    "The limit, in seconds, for the typical time until the cluster is stable after the last step."));
 
     public static final RecordForm<Scenario> SCENARIO = RecordForm.of(Scenario.class, "a scenario",
             "A test of the design: events and their expected result.",

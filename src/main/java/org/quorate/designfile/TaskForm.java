@@ -16,7 +16,7 @@ import org.quorate.model.OutsideTask.When;
 final class TaskForm implements Form<OutsideTask> {
 
     private static final RecordForm<OutsideTask> TIMED = RecordForm.of(OutsideTask.class, "a task", "A task outside the cluster.",
-            Field.required("text", Forms.TEXT, "The instruction.").as("task").since(4),
+            Field.required("text", Forms.TEXT, "The instruction.").as("task"),
             Field.withDefault("when", Forms.word(When.class), When.BEFORE, "Before the deployment, between its stages, or after it."),
             Field.list("blocks", Forms.TEXT, "The resources that cannot start until the task is done. Implies `when: between`."));
 

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.designfile.form.FormatVersion;
 import org.quorate.designfile.yaml.InPlace;
 import org.quorate.designfile.yaml.Node.Mapping;
 import org.quorate.finding.UnusableFileException;
@@ -45,15 +46,15 @@ final class TextChange {
 
     private Optional<String> in(String text) {
         DesignText.Parsed old = parsed(text).orElseThrow();
-        if (old.version() < FormatVersion.LEAST) {
+        if (old.version() < FormatVersion.FIRST) {
             return Optional.empty();
         }
-        Mapping present = DesignText.tree(old.design(), FormatVersion.LEAST);
-        Mapping wanted = DesignText.tree(next, FormatVersion.LEAST);
+        Mapping present = DesignText.tree(old.design(), FormatVersion.FIRST);
+        Mapping wanted = DesignText.tree(next, FormatVersion.FIRST);
         if (present.equals(wanted)) {
             return Optional.of(text);
         }
-        int version = version(old);
+        int version = DesignText.versionAfterChange(old);
         return FewerDefaults.in(old, present, wanted).flatMap(TextChange::parsed).flatMap(fewer -> in(fewer, version))
                 .or(() -> in(old, version));
     }
@@ -143,12 +144,6 @@ final class TextChange {
         return present.equals(after)
                 || areDevicesFollowing && ShortForms.without(present, devices).equals(ShortForms.without(after, devices))
                 || !devices.isEmpty() && ShortForms.devicesFirst(present, devices).equals(ShortForms.devicesFirst(after, devices));
-    }
-
-    /// A text stays in its version, unless it becomes the design's own because of what is changed.
-    private int version(DesignText.Parsed old) {
-        int own = FormatVersion.of(next, old.shortForms());
-        return own >= old.version() || own < FormatVersion.of(old.design(), old.shortForms()) ? own : old.version();
     }
 
     /// Empty where it is no design.

@@ -22,6 +22,7 @@ import org.quorate.corosync.CorosyncImport;
 import org.quorate.corosync.CorosyncParts;
 import org.quorate.corosync.CorosyncPositions;
 import org.quorate.corosync.LayoutText;
+import org.quorate.designfile.form.FormatVersion;
 import org.quorate.finding.FileProblem;
 import org.quorate.finding.Severity;
 import org.quorate.finding.SourceEntry;
@@ -286,7 +287,8 @@ public final class Importer {
         }
         boolean design = file.text().lines().anyMatch(line -> line.matches("(design|intentions|topology|cluster|diagram|settings):.*"));
         return design ? new UnusableFileException(file.name(), List.of(new FileProblem(Severity.ERROR, 1, 0,
-                "This file looks like a design, but has no version line. Add 'quorate: 2' as the first line.")))
+                "This file looks like a design, but has no version line. Add 'quorate: %d' as the first line."
+                        .formatted(FormatVersion.CURRENT))))
                 : unusable(file, "The file format is not recognised. Expected a CIB, a corosync.conf, 'pcs config', 'crm configure show' "
                         + "or pcs commands.");
     }

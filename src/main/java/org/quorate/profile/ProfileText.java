@@ -13,6 +13,7 @@ import org.quorate.agents.AgentDescriptions;
 import org.quorate.agents.DescriptionSlips;
 import org.quorate.designfile.form.Field;
 import org.quorate.designfile.form.Form;
+import org.quorate.designfile.form.FormatVersion;
 import org.quorate.designfile.form.Forms;
 import org.quorate.designfile.form.Reading;
 import org.quorate.designfile.form.RecordForm;
@@ -43,11 +44,6 @@ final class ProfileText {
 
     private record Written(Optional<String> quorate, Map<String, Level> severities, List<HouseRule> rules, Map<String, String> agents) {
     }
-
-    /// The first format that a profile names. One without a version has the keys of the releases before it.
-    private static final String FORMAT = "3";
-    private static final String FORMAT_4 = "4";
-    private static final String FORMAT_7 = "7";
 
     private static final Form<Map<String, Condition>> CONDITIONS = Forms.map(Optional::of, key -> key, new ConditionForm(), Style.FLOW);
 
@@ -125,30 +121,23 @@ final class ProfileText {
 
     private static Optional<Written> read(Node root, Reading reading) {
         if (root instanceof Mapping mapping) {
-            String format = mapping.value("quorate").orElse(root) instanceof Scalar scalar ? scalar.text() : "";
-            mapping.value("quorate").filter(_ -> !List.of(FORMAT, FORMAT_4, FORMAT_7).contains(format)).ifPresent(version -> reading
-                    .problem(version,
-                            "Unsupported profile format. Use quorate: %s, %s or %s, or remove the line.".formatted(FORMAT, FORMAT_4,
-                                    FORMAT_7)));
-            mapping.entries().stream().filter(entry -> entry.name().equals("agents") && mapping.value("quorate").isEmpty())
-                    .forEach(entry -> reading.problem(entry.key(),
-                            "The key agents requires format %1$s. Add the line quorate: %1$s.".formatted(FORMAT)));
+            mapping.value("quorate").filter(version -> !isReadable(version)).ifPresent(version -> reading.problem(version,
+                    "Unsupported profile format. Use quorate: %d, or remove the line.".formatted(FormatVersion.CURRENT)));
             mapping.value("agents").filter(Mapping.class::isInstance).map(Mapping.class::cast)
-                    .ifPresent(agents -> agents.entries().forEach(agent -> checkAgent(agent, format, reading)));
+                    .ifPresent(agents -> agents.entries().forEach(agent -> checkAgent(agent, reading)));
         }
         return PROFILE.read(root, "The profile", reading);
     }
 
-    private static void checkAgent(Entry agent, String format, Reading reading) {
+    private static boolean isReadable(Node version) {
+        return version instanceof Scalar number && number.text().matches("[0-9]{1,6}")
+                && Integer.parseInt(number.text()) <= FormatVersion.CURRENT;
+    }
+
+    private static void checkAgent(Entry agent, Reading reading) {
         if (agent.value() instanceof Scalar statements) {
             try {
                 AgentDescriptions.bundled().with(Map.of(agent.name(), statements.text()));
-                if (!format.equals(FORMAT_7) && AgentDescriptions.needsFormat7(statements.text())) {
-                    reading.problem(statements, agent.name() + ": the trait keeps-data requires format 7. Use quorate: 7.");
-                } else if (!List.of(FORMAT_4, FORMAT_7).contains(format) && AgentDescriptions.needsFormat4(statements.text())) {
-                    reading.problem(statements,
-                            agent.name() + ": connects and the filters server and port require format 4. Use quorate: 4.");
-                }
             } catch (IllegalArgumentException malformed) {
                 reading.problem(statements, "%s: %s".formatted(agent.name(), malformed.getMessage()));
             }

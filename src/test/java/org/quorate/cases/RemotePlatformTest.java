@@ -55,12 +55,12 @@ class RemotePlatformTest {
     }
 
     @Test
-    void theFileHasVersion6OnlyWhileItHasTheKey(@TempDir Path folder) throws IOException, UnusableFileException {
+    void aPlatformIsSavedAndRemoved(@TempDir Path folder) throws IOException, UnusableFileException {
         Path file = Files.copy(LIBRARY, folder.resolve("library.yaml"));
         DesignText.Parsed old = DesignFile.read(file);
         DesignFile.write(file, withPlatforms(old.design()), old.comments());
 
-        assertThat(file).content().startsWith("quorate: 6\n").contains("{entry: dune, platform: Debian 13}");
+        assertThat(file).content().startsWith("quorate: 8\n").contains("{entry: dune, platform: Debian 13}");
         assertThat(folder.resolve("library.yaml.v4.bak")).hasSameTextualContentAs(LIBRARY);
         DesignText.Parsed raised = DesignFile.read(file);
         assertThat(platforms(raised.design())).isEqualTo(PLATFORMS);
@@ -68,7 +68,6 @@ class RemotePlatformTest {
         Design without =
                 RemotePlatforms.set("dune", Optional.empty()).then(RemotePlatforms.set("elm", Optional.empty())).apply(raised.design());
         assertThat(without.topology()).isEqualTo(old.design().topology());
-        assertThat(DesignText.print(without, raised.comments())).doesNotContain("quorate: 6");
     }
 
     @ParameterizedTest

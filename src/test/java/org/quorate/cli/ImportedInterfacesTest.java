@@ -163,7 +163,7 @@ class ImportedInterfacesTest {
         Design saved = DesignText.parse("shop.yaml", text).design();
         Design other = DesignText.parse("shop.yaml", text.replace("ens5", "eno2")).design();
 
-        assertThat(text).contains("quorate: 6");
+        assertThat(text).contains("interfaces:");
         CheckAnswer.to(file.toString()).only("NET-16").states("birch", "eno2");
         assertThat(other).isNotEqualTo(saved);
         assertThat(Differences.between(saved, other)).isEmpty();

@@ -5,14 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.designfile.DesignText;
-import org.quorate.designfile.yaml.Comments;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
 
@@ -80,10 +78,8 @@ class OutsideTasksTest {
     }
 
     @Test
-    void onlyTimedTasksNeedFormat4() throws UnusableFileException {
+    void settingTheSameSentencesKeepsTheirTimes() throws UnusableFileException {
         Design design = DesignText.parse("design", DESIGN).design();
-        assertThat(DesignText.print(design, Comments.NONE)).startsWith("quorate: 4");
-        assertThat(DesignText.print(design.withInfo(design.info().withOutside(List.of("Plain"))), Comments.NONE)).startsWith("quorate: 3");
         assertThat(design.info().withOutside(design.info().outside()).tasks()).isEqualTo(design.info().tasks());
     }
 }

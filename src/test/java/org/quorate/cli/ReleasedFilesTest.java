@@ -18,15 +18,20 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.designfile.DesignFile;
 import org.quorate.designfile.DesignText;
+import org.quorate.designfile.form.FormatVersion;
 import org.quorate.finding.UnusableFileException;
+import org.quorate.lesson.Lesson;
+import org.quorate.lesson.LessonFolder;
+import org.quorate.model.Primitive;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
-/// Checks that the designs, tables, profiles and blueprints of each release keep their meaning.
+/// Checks that the designs, tables, profiles, lessons and blueprints of each release keep their meaning.
 class ReleasedFilesTest {
 
-    private static final Path RELEASES = ReleasedCall.RELEASES;
+    private static final Path RELEASES = Path.of("src/test/resources/releases");
     private static final Path VERSION_0_2_0 = RELEASES.resolve("85b3ee16");
     private static final Path VERSION_0_3_0 = RELEASES.resolve("ee6a7b90");
     private static final Path VERSION_0_4_0 = RELEASES.resolve("19871cd6");
@@ -37,7 +42,7 @@ class ReleasedFilesTest {
         }
     }
 
-    /// Subfolders hold profiles and lessons, which the calls read, and the release's expansion of designs with short forms.
+    /// Subfolders hold other kinds of files, and the release's expansion of designs with short forms.
     static List<Path> designs() throws IOException {
         return files(".yaml").stream().filter(file -> RELEASES.equals(file.getParent().getParent())).toList();
     }
@@ -49,10 +54,10 @@ class ReleasedFilesTest {
         DesignText.Parsed parsed = DesignText.parse(design.toString(), text);
 
         assertThat(DesignText.write(parsed.design(), parsed.comments())).isEqualTo(text);
-        YAMLMapper yaml = new YAMLMapper();
         Path expanded = design.resolveSibling("expanded").resolve(design.getFileName());
-        assertThat(yaml.readTree(DesignText.print(parsed.design(), parsed.comments())))
-                .isEqualTo(yaml.readTree(Files.exists(expanded) ? Files.readString(expanded) : text));
+        DesignText.Parsed whole = Files.exists(expanded) ? DesignText.parse(expanded.toString(), Files.readString(expanded)) : parsed;
+        assertThat(parsed.design()).isEqualTo(whole.design());
+        assertThat(DesignText.expand(whole)).as("the text that its objects give").isEqualTo(whole.comments().text());
     }
 
     /// The short forms of fencing in 0.2.0 were recorded as a person writes them.
@@ -63,23 +68,76 @@ class ReleasedFilesTest {
     @ParameterizedTest
     @MethodSource("formattedDesigns")
     void aDesignIsStillFormatted(Path design) throws IOException {
-        assertFormatted(Files.readString(design));
+        String text = Files.readString(design);
+
+        assertThat(CommandsTest.runWith(text, "format", "--check", "-").code()).isZero();
+        assertThat(CommandsTest.runWith(text, "format", "-").out()).isEqualTo(text);
     }
 
-    /// Releases before 0.6.0 wrote a pair of core switches in version 4.
     @ParameterizedTest
-    @ValueSource(ints = {4, 5, 6})
-    void aVersionLineThatCouldBeRaisedIsNoFault(int version) throws IOException {
-        String design = Files.readString(RELEASES.resolve("022f64711/format-7-keys.yaml")).replace("quorate: 7", "quorate: " + version);
+    @ValueSource(strings = {"rename FILE web shop", "fix FILE RES-24 --accept Later", "layout FILE"})
+    void aCommandThatEditsADesignRaisesItsVersionAndKeepsACopy(String command, @TempDir Path folder)
+            throws IOException, UnusableFileException {
+        String text = Files.readString(VERSION_0_4_0.resolve("pinged.yaml")) + "diagram: {web: {at: [1, 2]}}\n";
+        Path file = Files.writeString(folder.resolve("pinged.yaml"), text);
+        String[] arguments = Stream.of(command.split(" ")).map(word -> word.replace("FILE", file.toString())).toArray(String[]::new);
 
-        assertFormatted(design);
-        assertThat(CommandsTest.runWith(design, "format", "--expand", "-").out()).isEqualTo(design);
-        assertThat(CommandsTest.runWith(design.replace("{name: hall}", "name: hall"), "format", "-").out()).isEqualTo(design);
+        CommandsTest.Outcome answer = CommandsTest.run(arguments);
+
+        DesignText.Parsed saved = DesignFile.read(file);
+        assertThat(saved.version()).as(answer.err()).isEqualTo(FormatVersion.CURRENT);
+        assertThat(saved.design().topology().all(Primitive.class)).hasSize(2).allMatch(resource -> resource.operations().isEmpty());
+        assertThat(folder.resolve("pinged.yaml.v1.bak")).hasContent(text);
     }
 
-    private static void assertFormatted(String design) {
-        assertThat(CommandsTest.runWith(design, "format", "--check", "-").code()).isZero();
-        assertThat(CommandsTest.runWith(design, "format", "-").out()).isEqualTo(design);
+    static List<Path> lessons() throws IOException {
+        return files(LessonFolder.LESSON).stream().map(Path::getParent).toList();
+    }
+
+    @ParameterizedTest
+    @MethodSource("lessons")
+    void aLessonOpensWholeAndAcceptsOnlyItsSolution(Path folder) throws IOException, UnusableFileException {
+        JsonNode written = new YAMLMapper().readTree(folder.resolve(LessonFolder.LESSON).toFile());
+
+        Lesson lesson = LessonFolder.read(folder).lesson();
+
+        assertThat(lesson.title()).isEqualTo(written.path("lesson").asString());
+        assertThat(lesson.steps()).hasSize(written.path("steps").size());
+        assertThat(lesson.scenarios()).hasSize(written.path("scenarios").size());
+        assertThat(lesson.hints()).hasSize(written.path("hints").size());
+        for (Path design : files(".yaml")) {
+            if (design.startsWith(folder) && !design.endsWith(LessonFolder.LESSON)) {
+                CommandsTest.Outcome score = CommandsTest.run("learn", folder.toString(), design.toString());
+                assertThat(score.code()).as(design + score.err()).isEqualTo(design.endsWith(LessonFolder.SOLUTION) ? 0 : 1);
+            }
+        }
+    }
+
+    @Test
+    void aProfileShowsThatTwoAgentsOwnOneAddress() {
+        String design = VERSION_0_2_0.resolve("own-agents.yaml").toString();
+
+        JsonNode without = JsonAnswers.to("check", design);
+        JsonNode with = JsonAnswers.to("check", design, "--profile", VERSION_0_2_0.resolve("profiles/agents.yaml").toString());
+
+        assertThat(without.path("findings").findValuesAsString("rule")).doesNotContain("RES-25");
+        assertThat(with.path("findings").findValuesAsString("rule")).contains("RES-25");
+    }
+
+    /// Beside each of these tables, a text file has the values that its release imported.
+    static List<Path> tables() throws IOException {
+        return files(".txt").stream().filter(file -> file.getParent().endsWith("tables")).toList();
+    }
+
+    @ParameterizedTest
+    @MethodSource("tables")
+    void eachCellOfATableReachesTheSamePlace(Path values) throws IOException {
+        CommandsTest.Outcome answer = CommandsTest.run("import", values.toString().replace(".txt", ".csv"), "-o", "-");
+
+        AnswerPromises found = new AnswerPromises(answer.code());
+        found.addImportedValues(new YAMLMapper().readTree(answer.out()));
+
+        assertThat(found.lines()).as(answer.err()).containsAll(Files.readAllLines(values));
     }
 
     static List<Path> exportedCibs() throws IOException {

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RenameCommandTest {
 
     private static final String TEXT = """
-            quorate: 2
+            quorate: 8
             topology:
               racks: [{name: web}]
               hosts:

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ReplacedFilesTest {
 
     private static final String DESIGN = """
-            quorate: 2
+            quorate: 8
             topology:
               hosts: [{name: birch, cores: 8}] # Zürich
             cluster:

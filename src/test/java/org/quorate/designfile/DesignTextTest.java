@@ -25,7 +25,7 @@ class DesignTextTest {
             # Two nodes in Berlin
             # second line
 
-            quorate: 1
+            quorate: 8
 
             design:
               title: Berlin
@@ -64,6 +64,7 @@ class DesignTextTest {
                 - primitive: fence-alpha
                   agent: stonith:fence_ipmilan
                   parameters: {ip: 10.9.0.1, password: {secret: ipmi}}
+                  operations: []
               constraints:
                 - {location: loc-ip1, resource: ip1, node: alpha, score: 100}
               fencingLevels:
@@ -77,7 +78,7 @@ class DesignTextTest {
     @Test
     void formatKeepsACommentAtTheEndOfItsList() throws UnusableFileException {
         String formatted = DesignText.format(DesignText.parse("x.yaml", """
-                quorate: 1
+                quorate: 8
                 cluster:
                   properties: {
                     no-quorum-policy: stop
@@ -111,7 +112,7 @@ class DesignTextTest {
         String text = """
                 # mine
 
-                quorate: 1
+                quorate: 8
 
                 # the room
                 topology:
@@ -181,7 +182,7 @@ class DesignTextTest {
     @Test
     void values_may_stand_without_quotes_and_in_any_order() throws UnusableFileException {
         Primitive read = DesignText.parse("a.yaml", """
-                quorate: 1
+                quorate: 8
                 cluster:
                   resources:
                     - meta: {allow-migrate: true, priority: 010}

@@ -53,7 +53,7 @@ class DirectCableFileTest {
     }
 
     @Test
-    void aCableMigratesTheFileAndItsRemovalLowersTheVersion(@TempDir Path folder) throws IOException, UnusableFileException {
+    void aCableIsSavedAndRemovedInPlace(@TempDir Path folder) throws IOException, UnusableFileException {
         Path file = Files.writeString(folder.resolve("pair.yaml"), UNCABLED);
         DesignText.Parsed old = DesignFile.read(file);
         DesignFile.write(file, cabled(old.design(), "a", "b"), old.comments());
@@ -61,8 +61,8 @@ class DirectCableFileTest {
         assertThat(Files.readString(file)).startsWith("quorate: 8\n").contains("through: a", "through: b", "# the left one");
         assertThat(folder.resolve("pair.yaml.v1.bak")).hasContent(UNCABLED);
         DesignText.Parsed raised = DesignFile.read(file);
-        Design lowered = DirectCables.disconnect(DirectCable.all(raised.design().topology()).getFirst()).apply(raised.design());
-        assertThat(DesignText.write(lowered, raised.comments())).isEqualTo(UNCABLED);
+        Design uncabled = DirectCables.disconnect(DirectCable.all(raised.design().topology()).getFirst()).apply(raised.design());
+        assertThat(DesignText.write(uncabled, raised.comments())).isEqualTo(UNCABLED.replace("quorate: 1", "quorate: 8"));
     }
 
     @Test

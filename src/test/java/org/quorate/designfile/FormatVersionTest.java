@@ -9,25 +9,30 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.designfile.yaml.Comments;
 import org.quorate.designfile.yaml.TreeMerge.Side;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
+import org.quorate.model.Primitive;
 import org.quorate.model.VirtualMachine;
 import org.quorate.model.edit.Edit;
 
-/// Checks that a design is written in the lowest format version that can hold it.
+/// Checks that a text gets the current format version when it changes, and keeps its meaning.
 class FormatVersionTest {
 
-    private static final List<String> DISKS = List.of("/srv/a.raw");
+    /// In a later version, the resource would get its agent's operations, the node its host, and the name would be a range.
     private static final String VERSION_1 = """
             quorate: 1
             topology:
+              hosts:
+                - {name: n1}
               virtualMachines:
                 - {name: vm1} # the shop
+                - {name: vm2..vm4}
             cluster:
+              nodes:
+                - {node: n1}
               resources:
                 - {primitive: web, agent: "systemd:nginx"}
             """;
@@ -36,148 +41,86 @@ class FormatVersionTest {
             topology:
               virtualMachines:
                 - {name: vm1} # the shop
-                - {name: vm2..vm4, cores: 2}
+                - defaults: {cores: 2}
+                - {name: vm2..vm4}
             """;
 
     private static DesignText.Parsed parsed(String text) throws UnusableFileException {
         return DesignText.parse("design.yaml", text);
     }
 
-    private static Design withDisks(Design design, List<String> disks) {
-        return Edit.put("Set disks", List.of(design.topology().named(VirtualMachine.class, "vm1").orElseThrow().withDisks(disks)))
-                .apply(design);
+    private static Design withDisk(Design design) {
+        VirtualMachine machine = design.topology().named(VirtualMachine.class, "vm1").orElseThrow();
+        return Edit.put("Set disks", List.of(machine.withDisks(List.of("/srv/a.raw")))).apply(design);
     }
 
-    private static String savedWithDisks(String text, List<String> disks) throws UnusableFileException {
-        DesignText.Parsed parsed = parsed(text);
-        return DesignText.write(withDisks(parsed.design(), disks), parsed.comments());
-    }
-
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            1 | topology: {virtualMachines: [{name: a, cores: 2, disks: []}]}
-            2 | settings: {profile: team.yaml}
-            2 | settings: {waivers: [{rule: NET-05, reason: r, by: me}]}
-            2 | settings: {waivers: [{rule: NET-05, reason: r, until: 2030-01-01}]}
-            2 | cluster: {unknown: [constraints]}
-            2 | cluster: {nodes: [{node: a, platform: x86_64}]}
-            2 | cluster: {nodes: [{node: a, deviations: [token]}]}
-            2 | topology: {networks: [{name: a, purpose: cluster, openPorts: [5405/udp]}]}
-            2 | diagram: {a: {lanes: {line: [1]}}}
-            2 | diagram: {a: {bends: {line: [1.5]}}}
-            2 | scenarios: [{scenario: a, steps: [[a]], expect: {nobodyFenced: true}}]
-            2 | scenarios: [{scenario: a, steps: [[a]], expect: {within: 60}}]
-            1 | topology: {racks: [{name: a}], storage: [{name: b, place: a}]}
-            1 | scenarios: [{scenario: a, steps: [["return:a", "return:host:a.example", "return:a.example/bmc"]]}]
-            4 | topology: {hosts: [{name: a}], storage: [{name: b, place: a}]}
-            4 | topology: {virtualMachines: [{name: a}], storage: [{name: b, place: a}]}
-            4 | topology: {storage: [{name: a}, {name: b, luns: [{name: c, mirrors: [a]}]}]}
-            6 | topology: {sites: [{name: a}], storage: [{name: b, luns: [{name: c, witness: a}]}]}
-            5 | goals: [{survive: [host, return]}]
-            6 | cluster: {nodes: [{entry: a, platform: Debian 13}]}
-            6 | topology: {sites: [{name: a, gateway: false}]}
-            6 | scenarios: [{scenario: a, steps: [["fail:cable:a/b"]]}]
-            6 | scenarios: [{scenario: a, steps: [["return:a/gateway"]]}]
-            1 | scenarios: [{scenario: a, steps: [["split:a/gateway"]]}]
-            6 | topology: {hosts: [{name: a, interfaces: {eno1: 192.0.2.1/24}}]}
-            6 | topology: {networks: [{name: n, purpose: cluster}], hosts: [{name: a, controller: {sharedPort: 1}, ports: [{network: n}]}]}
-            6 | topology: {virtualMachines: [{name: a, resolves: {b: 192.0.2.2}}]}
-            1 | cluster: {nodes: [{entry: a, attributes: {room: 7}}]}
-            5 | goals: [{survive: [cold-start]}]
-            5 | scenarios: [{scenario: a, steps: [[cold-start]]}]
-            5 | scenarios: [{scenario: a, steps: [["cold-start-without:a"]]}]
-            5 | goals: [{survive: [host], loseData: false}]
-            4 | goals: [{survive: [host], loseData: true}]
-            4 | topology: {switches: [{name: a}, {name: b, uplinks: [a]}]}
-            7 | topology: {switches: [{name: a, uplinks: [b]}, {name: b, uplinks: [a]}]}
-            4 | topology: {sites: [{name: x}, {name: y}], switches: [{name: a, place: x, uplinks: [b]}, {name: b, place: y, uplinks: [a]}]}
-            4 | scenarios: [{scenario: a, steps: [["unreachable:gateway"]]}]
-            4 | scenarios: [{scenario: a, steps: [["return:10.0.0.1"]]}]
-            4 | scenarios: [{scenario: a, steps: [["return:fd00::1"]]}]
-            4 | scenarios: [{scenario: a, steps: [["return:gateway@a"]]}]
-            3 | topology: {virtualMachines: [{name: a, disks: [/a]}]}
-            3 | topology: {virtualMachines: [{name: a, disks: [/a]}], networks: [{name: b, purpose: cluster, openPorts: [22/tcp]}]}
-            """)
-    void theNewestKeyDecidesWhateverTheFileClaims(int version, String line) throws UnusableFileException {
-        for (int claimed = FormatVersion.LEAST; claimed <= FormatVersion.NEWEST; claimed++) {
-            Design design = parsed("quorate: " + claimed + "\n" + line).design();
-            assertThat(DesignText.print(design, Comments.NONE)).startsWith("quorate: " + version + "\n");
-        }
+    private static DesignText.Parsed savedWithDisk(String text) throws UnusableFileException {
+        DesignText.Parsed old = parsed(text);
+        return parsed(DesignText.write(withDisk(old.design()), old.comments()));
     }
 
     @Test
-    void aKeyOfVersion3MigratesTheFileInPlaceAndKeepsTheOldOne(@TempDir Path folder) throws IOException, UnusableFileException {
-        Path file = Files.writeString(folder.resolve("web.yaml"), VERSION_2);
-        DesignText.Parsed parsed = DesignFile.read(file);
-        DesignFile.write(file, withDisks(parsed.design(), DISKS), parsed.comments());
+    void aNewTextHasTheCurrentVersionWhateverItsKeys() throws UnusableFileException {
+        assertThat(DesignText.print(parsed("quorate: 1").design(), Comments.NONE)).isEqualTo("quorate: 8\n");
+    }
 
-        assertThat(file).hasContent(VERSION_2.replace("quorate: 2", "quorate: 3").replace("vm1}", "vm1, disks: [/srv/a.raw]}"));
+    @Test
+    void anEditRaisesTheVersionInPlaceAndKeepsTheOldFile(@TempDir Path folder) throws IOException, UnusableFileException {
+        Path file = Files.writeString(folder.resolve("web.yaml"), VERSION_2);
+        DesignText.Parsed old = DesignFile.read(file);
+
+        DesignFile.write(file, withDisk(old.design()), old.comments());
+
+        assertThat(file).hasContent(VERSION_2.replace("quorate: 2", "quorate: 8").replace("vm1}", "vm1, disks: [/srv/a.raw]}"));
         assertThat(folder.resolve("web.yaml.v2.bak")).hasContent(VERSION_2);
+    }
+
+    @Test
+    void anEditOfVersion1DeniesTheShortFormsThatItDidNotMean() throws UnusableFileException {
+        DesignText.Parsed saved = savedWithDisk(VERSION_1);
+
+        assertThat(saved.design()).isEqualTo(withDisk(parsed(VERSION_1).design()));
+        assertThat(saved.comments().text()).startsWith("quorate: 8\n")
+                .contains("# the shop", "{name: vm2..vm4, id: vm2..vm4}", "{node: n1, asWritten: true}", "operations: []");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {VERSION_1, VERSION_2})
-    void removingTheKeyRestoresTheVersionAndTheMeaning(String text) throws UnusableFileException {
-        DesignText.Parsed old = parsed(text);
-        String raised = savedWithDisks(text, DISKS);
-        DesignText.Parsed lowered = parsed(savedWithDisks(raised, List.of()));
+    void formattingRaisesTheVersionOnlyIfItChangesMore(String text) throws UnusableFileException {
+        DesignText.Parsed formatted = parsed(DesignText.format(parsed(text)));
+        String earlier = formatted.comments().text().replace("quorate: 8", "quorate: 3");
 
-        assertThat(parsed(raised).version()).isEqualTo(3);
-        assertThat(parsed(raised).design()).isEqualTo(withDisks(old.design(), DISKS));
-        assertThat(lowered.version()).isEqualTo(old.version());
-        assertThat(lowered.design()).isEqualTo(old.design());
+        assertThat(formatted.version()).isEqualTo(8);
+        assertThat(formatted.design()).isEqualTo(parsed(text).design());
+        assertThat(DesignText.format(parsed(earlier))).isEqualTo(earlier);
     }
 
     @Test
-    void aPairOfSwitchesInAnOlderFileOpensWholeAndMigratesWithTheNextEdit(@TempDir Path folder) throws IOException, UnusableFileException {
-        String old = """
-                quorate: 4
-                topology:
-                  switches:
-                    - {name: a, uplinks: [b]} # the core
-                    - {name: b, uplinks: [a]}
-                  virtualMachines:
-                    - {name: vm1}
-                """;
-        Path file = Files.writeString(folder.resolve("core.yaml"), old);
-        DesignText.Parsed parsed = DesignFile.read(file);
-        DesignFile.write(file, withDisks(parsed.design(), DISKS), parsed.comments());
+    void aTextThatOnlyVersion1AcceptsKeepsThatVersion() throws UnusableFileException {
+        String text = VERSION_1.replace("{node: n1}", "{node: n1, addresses: [\"192.0.2.{n}\"]}");
 
-        assertThat(file).hasContent(old.replace("quorate: 4", "quorate: 7").replace("vm1}", "vm1, disks: [/srv/a.raw]}"));
-        assertThat(folder.resolve("core.yaml.v4.bak")).hasContent(old);
+        assertThat(savedWithDisk(text).design()).isEqualTo(withDisk(parsed(text).design()));
+        assertThat(parsed(DesignText.format(parsed(text))).design()).isEqualTo(parsed(text).design());
     }
 
     @Test
-    void formattingShortFormsWritesTheLowestVersion() throws UnusableFileException {
-        String withKey = DesignText.format(parsed(VERSION_2.replace("cores: 2", "disks: [\"/srv/vm{n}.raw\"]")));
+    void aMergeKeepsTheMeaningOfWhatOneSideAddedInVersion1() throws UnusableFileException {
+        DesignText.Parsed theirs = parsed(VERSION_1 + "    - {primitive: mail, agent: \"systemd:postfix\"}\n");
 
-        assertThat(withKey).startsWith("quorate: 3\n").contains("vm2..vm4");
-        assertThat(parsed(withKey).design().topology().named(VirtualMachine.class, "vm3").orElseThrow().disks())
-                .containsExactly("/srv/vm3.raw");
-        assertThat(DesignText.format(parsed(VERSION_2.replace("quorate: 2", "quorate: 3")))).startsWith("quorate: 2\n");
+        DesignText.Parsed merged = parsed(new DesignMerge(parsed(VERSION_1), savedWithDisk(VERSION_1), theirs).text(Side.OURS));
+
+        assertThat(merged.version()).isEqualTo(8);
+        assertThat(merged.design()).isEqualTo(withDisk(theirs.design()));
+        assertThat(merged.design().topology().all(Primitive.class)).hasSize(2).allMatch(resource -> resource.operations().isEmpty());
     }
 
     @Test
-    void formattingDoesNotChangeOnlyTheVersionLineToRaiseIt() throws UnusableFileException {
-        String withKey = DesignText.format(parsed(savedWithDisks(VERSION_2, DISKS))).replace("quorate: 3", "quorate: 2");
-
-        assertThat(DesignText.format(parsed(withKey))).isEqualTo(withKey).startsWith("quorate: 2\n").contains("disks");
-    }
-
-    @Test
-    void formattingDoesNotRaiseTheVersionForAnEvent() throws UnusableFileException {
-        DesignText.Parsed withEvent = parsed(VERSION_2 + "scenarios: [{scenario: blackout, steps: [[cold-start]]}]\n");
-
-        assertThat(DesignText.format(withEvent)).startsWith("quorate: 2\n\n");
-    }
-
-    @Test
-    void aMergeHasTheVersionOfItsNewerSide() throws UnusableFileException {
+    void changedDefaultsReachWhatTheOtherSideAddedInAnotherVersion() throws UnusableFileException {
+        DesignText.Parsed ours = parsed(savedWithDisk(VERSION_2).comments().text() + "    - {name: vm5}\n");
         DesignText.Parsed theirs = parsed(VERSION_2.replace("cores: 2", "cores: 4"));
-        DesignText.Parsed merged =
-                parsed(new DesignMerge(parsed(VERSION_2), parsed(savedWithDisks(VERSION_2, DISKS)), theirs).text(Side.OURS));
 
-        assertThat(merged.version()).isEqualTo(3);
-        assertThat(merged.design()).isEqualTo(withDisks(theirs.design(), DISKS));
+        String merged = new DesignMerge(parsed(VERSION_2), ours, theirs).text(Side.OURS);
+
+        assertThat(merged).isEqualTo(ours.comments().text().replace("cores: 2", "cores: 4"));
     }
 }

@@ -13,7 +13,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.quorate.cli.Answer;
 import org.quorate.cli.CheckAnswer;
 import org.quorate.cli.GoalCases;
-import org.quorate.designfile.yaml.Comments;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
@@ -49,18 +48,17 @@ class GoalKeysTest {
     }
 
     @Test
-    void aReleasedFileIsMigratedOnlyWhileItHasAGoalOrAnAcceptedFailure(@TempDir Path folder) throws IOException, UnusableFileException {
+    void aFileOfFormat3TakesAGoalOrAnAcceptedFailure(@TempDir Path folder) throws IOException, UnusableFileException {
         Path file = Files.copy(Path.of("src/test/resources/releases/85b3ee16/format-3-keys.yaml"), folder.resolve("web.yaml"));
         Design old = DesignFile.read(file).design();
         for (Design changed : List.of(old.withGoals(design.goals()), old.withSettings(design.settings()))) {
             DesignFile.write(file, changed, DesignFile.read(file).comments());
-            assertThat(DesignFile.read(file)).matches(saved -> saved.version() == 4 && saved.design().equals(changed));
+            assertThat(DesignFile.read(file)).matches(saved -> saved.version() == 8 && saved.design().equals(changed));
         }
-        assertThat(DesignText.print(old, Comments.NONE)).contains("quorate: 3");
     }
 
     @Test
-    void aFileOfFormat4IsMigratedWithItsFirstKeyOfFormat5(@TempDir Path folder) throws IOException, UnusableFileException {
+    void aFileOfFormat4TakesTheGoalsForRestarts(@TempDir Path folder) throws IOException, UnusableFileException {
         Path released = Path.of("src/test/resources/releases/ee6a7b90/format-4-keys.yaml");
         Path file = Files.copy(released, folder.resolve("web.yaml"));
         Design old = DesignFile.read(file).design();
@@ -70,9 +68,8 @@ class GoalKeysTest {
 
         DesignFile.write(file, changed, DesignFile.read(file).comments());
 
-        assertThat(DesignFile.read(file)).matches(saved -> saved.version() == 5 && saved.design().equals(changed));
+        assertThat(DesignFile.read(file)).matches(saved -> saved.version() == 8 && saved.design().equals(changed));
         assertThat(folder.resolve("web.yaml.v4.bak")).hasSameTextualContentAs(released);
-        assertThat(DesignText.print(old, Comments.NONE)).contains("quorate: 4");
     }
 
     @Test

@@ -18,7 +18,7 @@ class MergeLawTest {
     private static final String BASE =
             """
                     # the shop
-                    quorate: 2
+                    quorate: 8
 
                     topology:
                       racks:

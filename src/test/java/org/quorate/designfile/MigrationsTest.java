@@ -36,11 +36,10 @@ class MigrationsTest {
     void a_design_of_version_0_is_brought_to_the_present_form_with_its_comments() throws UnusableFileException {
         DesignText.Parsed parsed = DesignText.parse("old.yaml", VERSION_0);
         assertThat(parsed.version()).isZero();
-        assertThat(isMigrated(parsed)).isTrue();
         assertThat(DesignText.print(parsed.design(), parsed.comments())).isEqualTo("""
                 # an old design
 
-                quorate: 1
+                quorate: 8
 
                 topology:
                   hosts:
@@ -87,7 +86,7 @@ class MigrationsTest {
             DesignFile.write(file, parsed.design(), parsed.comments());
         }
         assertThat(directory.resolve("old.yaml.v0.bak")).hasContent(VERSION_0);
-        assertThat(isMigrated(DesignFile.read(file))).isFalse();
+        assertThat(DesignFile.read(file).version()).isEqualTo(8);
     }
 
     private static final String VERSION_1 = """
@@ -99,32 +98,31 @@ class MigrationsTest {
             """;
 
     @Test
-    void aDesignWithoutNewKeysStaysInVersion1(@TempDir Path directory) throws IOException, UnusableFileException {
+    void anUnchangedDesignStaysInVersion1(@TempDir Path directory) throws IOException, UnusableFileException {
         Path file = Files.writeString(directory.resolve("web.yaml"), VERSION_1);
         DesignText.Parsed parsed = DesignFile.read(file);
         DesignFile.write(file, parsed.design(), parsed.comments());
 
-        assertThat(isMigrated(parsed)).isFalse();
         assertThat(file).hasContent(VERSION_1);
         assertThat(directory.resolve("web.yaml.v1.bak")).doesNotExist();
     }
 
     @Test
-    void aNewKeyMakesItVersion2AndKeepsTheOldFile(@TempDir Path directory) throws IOException, UnusableFileException {
+    void anEditRaisesTheVersionAndKeepsTheOldFile(@TempDir Path directory) throws IOException, UnusableFileException {
         Path file = Files.writeString(directory.resolve("web.yaml"), VERSION_1);
         DesignText.Parsed parsed = DesignFile.read(file);
         Settings.Waiver waiver = new Settings.Waiver("NET-05", Optional.empty(), "A second switch is ordered.", "A. Miller",
                 Optional.of(LocalDate.of(2030, 3, 1)), Optional.empty());
         DesignFile.write(file, parsed.design().withSettings(parsed.design().settings().withWaivers(List.of(waiver))), parsed.comments());
 
-        assertThat(file).content().startsWith("quorate: 2\n")
+        assertThat(file).content().startsWith("quorate: 8\n")
                 .contains("- {rule: NET-05, reason: A second switch is ordered., by: A. Miller, until: 2030-03-01}");
         assertThat(directory.resolve("web.yaml.v1.bak")).hasContent(VERSION_1);
         assertThat(DesignFile.read(file).design().settings().waivers()).containsExactly(waiver);
     }
 
     @Test
-    void aScenarioThatAsksForATimeMakesItVersion2(@TempDir Path directory) throws IOException, UnusableFileException {
+    void aScenarioThatAsksForATimeIsSaved(@TempDir Path directory) throws IOException, UnusableFileException {
         Path file = Files.writeString(directory.resolve("web.yaml"), VERSION_1);
         DesignText.Parsed parsed = DesignFile.read(file);
         Scenario.Expectation expected = new Scenario.Expectation(Optional.empty(), Map.of(), List.of(), List.of(), List.of(), true,
@@ -132,12 +130,8 @@ class MigrationsTest {
         Scenario scenario = new Scenario("quick", "", List.of(List.of("a")), expected);
         DesignFile.write(file, parsed.design().withScenarios(List.of(scenario)), parsed.comments());
 
-        assertThat(file).content().startsWith("quorate: 2\n").contains("expect: {nobodyFenced: true, within: 60}");
+        assertThat(file).content().startsWith("quorate: 8\n").contains("expect: {nobodyFenced: true, within: 60}");
         assertThat(directory.resolve("web.yaml.v1.bak")).hasContent(VERSION_1);
         assertThat(DesignFile.read(file).design().scenarios()).containsExactly(scenario);
-    }
-
-    private static boolean isMigrated(DesignText.Parsed parsed) {
-        return parsed.version() < FormatVersion.of(parsed.design());
     }
 }

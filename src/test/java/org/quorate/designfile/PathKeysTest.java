@@ -73,7 +73,7 @@ class PathKeysTest {
     }
 
     @Test
-    void aReleasedFileIsMigratedOnlyWhileItHasANewValue(@TempDir Path folder) throws IOException, UnusableFileException {
+    void aFileOfFormat3TakesAnUnreachableAddress(@TempDir Path folder) throws IOException, UnusableFileException {
         String released = Files.readString(Path.of("src/test/resources/releases/85b3ee16/format-3-keys.yaml"));
         Path file = Files.writeString(folder.resolve("web.yaml"), released);
         DesignText.Parsed old = DesignFile.read(file);
@@ -83,25 +83,16 @@ class PathKeysTest {
         DesignFile.write(file, changed, old.comments());
 
         DesignText.Parsed raised = DesignFile.read(file);
-        assertThat(raised.version()).isEqualTo(4);
+        assertThat(raised.version()).isEqualTo(8);
         assertThat(raised.design()).isEqualTo(changed);
         assertThat(folder.resolve("web.yaml.v3.bak")).hasContent(released);
-        assertThat(DesignText.write(old.design(), raised.comments())).isEqualTo(released);
-    }
-
-    @Test
-    void theReturnOfAHostWithADomainNameNeedsNoNewVersion() throws UnusableFileException {
-        assertThat(printed(design("""
-                quorate: 4
-                topology: {hosts: [{name: a.example}]}
-                scenarios: [{scenario: a, steps: [["return:a.example"]]}]
-                """))).startsWith("quorate: 1");
+        assertThat(DesignText.write(old.design(), raised.comments())).isEqualTo(released.replace("quorate: 3", "quorate: 8"));
     }
 
     @Test
     void aDeletionRemovesOnlyItsOwnReferences() throws UnusableFileException {
         assertThat(without("c")).isEqualTo(design(TEXT.replace(", {name: c}", "")));
-        assertThat(printed(without("core", "target", "san"))).startsWith("quorate: 4").contains("networks: [mgmt]")
+        assertThat(printed(without("core", "target", "san"))).contains("networks: [mgmt]")
                 .doesNotContain("uplinks", "mirrors");
     }
 

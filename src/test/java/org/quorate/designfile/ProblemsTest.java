@@ -77,9 +77,9 @@ class ProblemsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', ignoreLeadingAndTrailingWhitespace = true, value = {
         "''                                      | The file is empty.",
-        "just text                               | Line 1, column 1: This file is not a Quorate design. A design begins with the line 'quorate: 1'.",
-        "<cib/>                                  | Line 1, column 1: This file is not a Quorate design. A design begins with the line 'quorate: 1'.",
-        "- a                                     | Line 1, column 1: This file is not a Quorate design. A design begins with the line 'quorate: 1'.",
+        "just text                               | Line 1, column 1: This file is not a Quorate design. A design begins with the line 'quorate: 8'.",
+        "<cib/>                                  | Line 1, column 1: This file is not a Quorate design. A design begins with the line 'quorate: 8'.",
+        "- a                                     | Line 1, column 1: This file is not a Quorate design. A design begins with the line 'quorate: 8'.",
         "quorate: 9                              | Line 1, column 10: The file was created by a newer Quorate (format version 9; this release reads up to 8). Upgrade Quorate.",
         "quorate: -1                             | Line 1, column 10: The key quorate specifies the file format version. Expected a number up to 8.",
         "quorate: 1;design: a: b                 | Line 2, column 10: A key is not allowed here. If a value contains \": \", put it in quotes.",

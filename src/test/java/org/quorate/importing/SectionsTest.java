@@ -55,7 +55,7 @@ class SectionsTest {
 
         assertThat(design.topology().cluster().unknown()).contains(ClusterPart.TAGS).doesNotContain(ClusterPart.CONSTRAINTS);
         assertThat(Partial.findings(design)).contains("RES-21").doesNotContain("FEN-02");
-        assertThat(DesignText.write(design, Comments.NONE)).contains("quorate: 2");
+        assertThat(DesignText.write(design, Comments.NONE)).contains("unknown:");
         assertThat(Importer.into(design, Partial.read("<tags/>")).design().topology().cluster().unknown())
                 .contains(ClusterPart.NODES).doesNotContain(ClusterPart.TAGS, ClusterPart.RESOURCES);
         assertThat(Importer.into(design, Partial.read("<resources/>")).changes()).containsExactly("Resource ip was removed.");

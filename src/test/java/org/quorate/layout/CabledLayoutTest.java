@@ -6,7 +6,6 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.quorate.FixedDesigns;
 import org.quorate.designfile.DesignText;
-import org.quorate.designfile.yaml.Comments;
 import org.quorate.layout.Box.Kind;
 import org.quorate.layout.cables.CableLine;
 import org.quorate.layout.cables.CableRouter;
@@ -82,12 +81,11 @@ class CabledLayoutTest {
     }
 
     @Test
-    void aSwitchKeepsItsStoredPositionAndNeedsNoNewerFormat() throws Exception {
+    void aSwitchKeepsItsStoredPosition() throws Exception {
         for (Point at : List.of(new Point(500, 20), new Point(900, 400))) {
             Design design = design(RACK + "diagram:\n  top: {at: [%s, %s]}\n".formatted(at.x(), at.y()));
             Arrangement arrangement = Layouts.pack(design);
             assertThat(arrangement.relative(box(arrangement, "top"))).isEqualTo(at);
-            assertThat(DesignText.parse("design.yaml", DesignText.write(design, Comments.NONE)).version()).isLessThan(5);
         }
     }
 

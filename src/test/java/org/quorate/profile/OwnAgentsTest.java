@@ -62,17 +62,16 @@ class OwnAgentsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"agents: {a: is server}", "quorate: 5", "quorate: 3\nagents: {a: connects clients 80/tcp}",
-            "quorate: 3\nagents: {a: 'uses address {url|server}'}", "quorate: 4\nagents: {a: connects clients 80}",
-            "quorate: 3\nagents: {a: is nothing}", "quorate: 4\nagents: {a: is keeps-data}",
-            "quorate: 3\nagents: {a: [is server]}"})
+    @ValueSource(strings = {"quorate: 9", "quorate: new", "quorate: 4\nagents: {a: connects clients 80}",
+            "quorate: 3\nagents: {a: is nothing}", "quorate: 3\nagents: {a: [is server]}"})
     void aMistakeIsRefused(String profile) {
         assertThatThrownBy(() -> ProfileText.parse("p", profile, RuleCatalogue.standard())).isInstanceOf(UnusableFileException.class);
     }
 
-    @Test
-    void format7SaysThatAnAgentKeepsData() throws Exception {
-        String profile = "quorate: 7\nagents: {a: is keeps-data, b: connects clients 80/tcp}";
+    @ParameterizedTest
+    @ValueSource(strings = {"", "quorate: 3", "quorate: 8"})
+    void everyVersionCanUseEveryStatement(String version) throws Exception {
+        String profile = version + "\nagents: {a: is keeps-data, b: connects clients 80/tcp}";
 
         assertThat(ProfileText.parse("p", profile, RuleCatalogue.standard()).agents()).containsKeys("a", "b");
     }

@@ -29,8 +29,6 @@ public record ElementList<T extends Element>(Form<? extends T> items) implements
 
     public static final String DEFAULTS = "defaults";
 
-    /// of the format, from which on there are short forms
-    static final int VERSION = 2;
     private static final Schema DESCRIPTION =
             Schema.of("description", "Default values for the following items, up to the next `defaults`.");
     /// keys whose values have no braces
@@ -55,9 +53,9 @@ public record ElementList<T extends Element>(Form<? extends T> items) implements
         for (Node item : sequence.items()) {
             Optional<Node> defaults = defaults(item);
             if (defaults.isPresent()) {
-                if (reading.version() < VERSION) {
+                if (!reading.hasShortForms()) {
                     reading.problem(item, "%s requires format version %d. Set 'quorate: %d' in the first line."
-                            .formatted(DEFAULTS, VERSION, VERSION));
+                            .formatted(DEFAULTS, FormatVersion.OF_SHORT_FORMS, FormatVersion.OF_SHORT_FORMS));
                     return Optional.empty();
                 }
                 if (!(defaults.get() instanceof Mapping mapping)) {
@@ -70,7 +68,7 @@ public record ElementList<T extends Element>(Form<? extends T> items) implements
                 continue;
             }
             List<Node> made =
-                    reading.version() < VERSION || !(item instanceof Mapping mapping) ? List.of(item) : made(mapping, common, reading);
+                    !reading.hasShortForms() || !(item instanceof Mapping mapping) ? List.of(item) : made(mapping, common, reading);
             List<T> read = new ArrayList<>();
             for (Node each : made) {
                 Supplier<Optional<? extends T>> element = () -> items.read(each, "An item of " + what, reading);
@@ -95,7 +93,7 @@ public record ElementList<T extends Element>(Form<? extends T> items) implements
             }
             if (defaults(item).orElse(null) instanceof Mapping mapping) {
                 common = mapping;
-            } else if (item instanceof Mapping mapping && items instanceof Keyed keyed && reading.version() >= VERSION) {
+            } else if (item instanceof Mapping mapping && items instanceof Keyed keyed && reading.hasShortForms()) {
                 int copies = keyed.nameKey(mapping).flatMap(key -> text(mapping, key))
                         .filter(name -> isRange(name) && mapping.value("id").isEmpty()).flatMap(NameRange::in).filter(NameRange::isUsable)
                         .map(range -> range.span().size()).orElse(1);

@@ -15,22 +15,19 @@ import org.quorate.designfile.yaml.Node.Mapping;
 /// @param absent      the value of the component where the key is not there, and so what is never written; empty: the
 ///                    key is required
 /// @param description what the key means, with its unit
-/// @param version     the format version that introduced the key
-public record Field<T>(String component, String key, Form<T> form, Optional<T> absent, String description, int version) implements Part {
-
-    private static final int FIRST_VERSION = 1;
+public record Field<T>(String component, String key, Form<T> form, Optional<T> absent, String description) implements Part {
 
     public static <T> Field<T> required(String name, Form<T> form, String description) {
-        return new Field<>(name, name, form, Optional.empty(), description, FIRST_VERSION);
+        return new Field<>(name, name, form, Optional.empty(), description);
     }
 
     /// A component of type `Optional`.
     public static <T> Field<Optional<T>> optional(String name, Form<T> form, String description) {
-        return new Field<>(name, name, new Present<>(form), Optional.of(Optional.empty()), description, FIRST_VERSION);
+        return new Field<>(name, name, new Present<>(form), Optional.of(Optional.empty()), description);
     }
 
     public static <T> Field<T> withDefault(String name, Form<T> form, T absent, String description) {
-        return new Field<>(name, name, form, Optional.of(absent), description, FIRST_VERSION);
+        return new Field<>(name, name, form, Optional.of(absent), description);
     }
 
     public static <T> Field<List<T>> list(String name, Form<T> of, String description) {
@@ -48,12 +45,7 @@ public record Field<T>(String component, String key, Form<T> form, Optional<T> a
 
     /// The same under another key than the component's name.
     public Field<T> as(String newKey) {
-        return new Field<>(component, newKey, form, absent, description, version);
-    }
-
-    /// Declares the format version that introduced the key. A design that uses the key is written in at least that version.
-    public Field<T> since(int newVersion) {
-        return new Field<>(component, key, form, absent, description, newVersion);
+        return new Field<>(component, newKey, form, absent, description);
     }
 
     @Override
@@ -68,9 +60,6 @@ public record Field<T>(String component, String key, Form<T> form, Optional<T> a
 
     @Override
     public void read(Mapping from, Supplier<String> whole, Map<String, Object> into, Reading reading) {
-        if (version > FIRST_VERSION && from.value(key).isPresent()) {
-            reading.needsVersion(version);
-        }
         Optional<T> value = from.value(key).map(node -> form.read(node, key, reading)).orElseGet(() -> {
             if (absent.isEmpty()) {
                 reading.missing(from, "%s is missing in %s.".formatted(key, whole.get()));
@@ -91,8 +80,7 @@ public record Field<T>(String component, String key, Form<T> form, Optional<T> a
 
     @Override
     public void describe(ObjectSchema schema, Definitions definitions) {
-        String since = version > FIRST_VERSION ? " Since format version %d.".formatted(version) : "";
-        schema.property(key, description + since, form.schema(definitions));
+        schema.property(key, description, form.schema(definitions));
         if (absent.isEmpty()) {
             schema.require(key);
         }

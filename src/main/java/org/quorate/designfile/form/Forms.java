@@ -9,7 +9,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.quorate.designfile.yaml.Node;
@@ -115,15 +114,6 @@ public final class Forms {
                 return form.schema(definitions).and(more);
             }
         };
-    }
-
-    /// Declares the format version that introduced some values of a form.
-    public static <T> Form<T> since(int version, Predicate<T> isNew, Form<T> form) {
-        return new CheckedForm<>(form, (value, _, reading) -> {
-            if (isNew.test(value)) {
-                reading.needsVersion(version);
-            }
-        });
     }
 
     /// One of the constants, in lower case.

@@ -61,7 +61,7 @@ record Identity(Class<? extends Element> kind, String nameKey, String descriptio
         }
         String advice = NameRanges.dotted(name).map(range -> "Write " + Shown.text(range))
                 .orElse("Write one item for each run of numbers, such as node1..node3");
-        String version = reading.version() < ElementList.VERSION ? " and set 'quorate: %d'".formatted(ElementList.VERSION) : "";
+        String version = reading.hasShortForms() ? "" : " and set 'quorate: %d'".formatted(FormatVersion.OF_SHORT_FORMS);
         return "A design file cannot expand the range \"%s\". %s%s, or add an id for a single name."
                 .formatted(Shown.text(name), advice, version);
     }

@@ -39,7 +39,6 @@ public final class Reading {
     private final Map<String, List<Member>> members = new HashMap<>();
     private final String leftOut;
     private final int version;
-    private int neededVersion;
     /// the element whose keys are being read
     private @Nullable ElementId current;
     private final Map<String, List<Owner>> partOwners = new HashMap<>();
@@ -165,18 +164,9 @@ public final class Reading {
         }
     }
 
-    public int version() {
-        return version;
-    }
-
-    /// Records that a key or value of this format version was read.
-    public void needsVersion(int introducedIn) {
-        neededVersion = Math.max(neededVersion, introducedIn);
-    }
-
-    /// The highest version that was recorded, or 0.
-    public int neededVersion() {
-        return neededVersion;
+    /// Whether the file's version has short forms.
+    public boolean hasShortForms() {
+        return version >= FormatVersion.OF_SHORT_FORMS;
     }
 
     void members(String list, List<Member> items) {

@@ -232,7 +232,7 @@ class SavingTest {
         window.run(Command.SAVE);
 
         List<String> sample = Files.readAllLines(Path.of("samples/two-node-qdevice.yaml"));
-        assertThat(Files.readAllLines(file)).startsWith("quorate: 4").containsSubsequence(sample.subList(2, sample.size()));
+        assertThat(Files.readAllLines(file)).startsWith("quorate: 8").containsSubsequence(sample.subList(2, sample.size()));
     }
 
     @Test
@@ -412,33 +412,19 @@ class SavingTest {
         assertThat(window.session().steps()).containsExactly("Delete");
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void onlyAFileFromElsewhereIsKeptWhenItsFormatRises(boolean isCreatedHere, @TempDir Path folder) throws Exception {
-        Path file = folder.resolve("shop.yaml");
-        Design plain = Designs.cluster().nodes(2).resource("web").design();
-        DesignSession session = new DesignSession(plain, InstantSource.system());
+    @Test
+    void anEarlierFileIsKeptWhenAnEditRaisesItsFormat(@TempDir Path folder) throws Exception {
+        String earlier = "quorate: 1\ncluster:\n  resources:\n    - {primitive: web, agent: \"systemd:nginx\"}\n";
+        Path file = Files.writeString(folder.resolve("shop.yaml"), earlier);
+        DesignSession session = new DesignSession(Design.EMPTY, InstantSource.system());
         DesignStore store = new DesignStore(session);
-        if (!isCreatedHere) {
-            DesignFile.write(file, plain, Comments.NONE);
-            store.open(Opened.read(file));
-        }
-        store.save(file);
+        store.open(Opened.read(file));
+
         session.commit(Edit.put("Add", Host.named(SPARE, "spare")));
         store.save(file);
-        int format = formatOf(file);
 
-        Design withGoals = TestWindow.read(Path.of("src/test/resources/cases/meeting/cheap.yaml"));
-        session.restore(Edit.of("Add goals", _ -> withGoals));
-        store.save(file);
-
-        assertThat(formatOf(file)).isGreaterThan(format);
-        assertThat(Files.exists(folder.resolve("shop.yaml.v" + format + ".bak"))).isEqualTo(!isCreatedHere);
-        assertThat(folder.resolve("shop.yaml.bak")).exists();
-    }
-
-    private static int formatOf(Path file) throws Exception {
-        String line = Files.readAllLines(file).stream().filter(each -> each.startsWith("quorate: ")).findFirst().orElseThrow();
-        return Integer.parseInt(line.substring("quorate: ".length()));
+        assertThat(file).content().startsWith("quorate: 8\n");
+        assertThat(TestWindow.read(file).topology()).isEqualTo(session.design().topology());
+        assertThat(folder.resolve("shop.yaml.v1.bak")).hasContent(earlier);
     }
 }

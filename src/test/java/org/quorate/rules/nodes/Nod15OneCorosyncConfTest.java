@@ -57,7 +57,7 @@ class Nod15OneCorosyncConfTest {
     void whatPartsTheNodesIsAnErrorAndStaysInTheDesign() throws IOException {
         String design = Answer.to("import", with(FILE.replace("shop", "store")), "-o", "-").out();
 
-        assertThat(design).contains("quorate: 2");
+        assertThat(design).contains("deviations:");
         assertThat(CheckAnswer.typing(design).only("NOD-15").cites("totem.cluster_name").severity()).isEqualTo("error");
     }
 

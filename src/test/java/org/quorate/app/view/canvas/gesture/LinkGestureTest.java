@@ -131,7 +131,7 @@ class LinkGestureTest {
         assertThat(route()).as("a second one behind it").hasSize(before.size() + 4).containsSubsequence(new Point(bend.x() + 14, bend.y()),
                 bend);
         String text = DesignText.print(bench.design(), Comments.NONE);
-        assertThat(text).startsWith("quorate: 2").contains("bends:");
+        assertThat(text).contains("bends:");
         assertThat(DesignText.parse("a design", text).design().diagram()).isEqualTo(bench.design().diagram());
         turn(new Point(bend.x() + 14, bend.y()));
         assertThat(route()).as("the first one is gone").hasSize(before.size() + 2);
@@ -141,7 +141,7 @@ class LinkGestureTest {
             bench.model.session().undo();
         }
         assertThat(route()).isEqualTo(before);
-        assertThat(DesignText.print(bench.design(), Comments.NONE)).startsWith("quorate: 1");
+        assertThat(DesignText.print(bench.design(), Comments.NONE)).doesNotContain("bends:", "lanes:");
     }
 
     @Test
