@@ -40,7 +40,8 @@ class ReleasedDesignEditsTest {
     }
 
     private static Design withAcceptedFinding(Design design) {
-        Settings.Waiver waiver = new Settings.Waiver("NET-05", Optional.empty(), "A second switch is ordered.", "", Optional.empty());
+        Settings.Waiver waiver = new Settings.Waiver("NET-05", Optional.empty(), "A second switch is ordered.", "", Optional.empty(),
+                Optional.empty());
         return design.withSettings(design.settings().withWaivers(List.of(waiver)));
     }
 

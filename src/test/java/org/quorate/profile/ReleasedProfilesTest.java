@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.finding.UnusableFileException;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
@@ -31,7 +31,7 @@ class ReleasedProfilesTest {
         JsonNode written = new YAMLMapper().readTree(file.toFile());
         List<String> rules = written.path("rules").valueStream().map(rule -> rule.path("rule").asString()).toList();
 
-        Profile profile = ProfileText.parse(file.toString(), Files.readString(file), Rules.standard());
+        Profile profile = ProfileText.parse(file.toString(), Files.readString(file), RuleCatalogue.standard());
 
         assertThat(profile.warnings()).isEmpty();
         assertThat(profile.severities()).isEqualTo(texts(written.path("severities")));
