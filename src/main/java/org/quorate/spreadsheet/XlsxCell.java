@@ -49,10 +49,10 @@ record XlsxCell(String text, CellDetails details) {
     }
 
     /// @param dayZero the time from which the workbook counts days
-    static XlsxCell ofNumber(BigDecimal stored, NumberFormat format, LocalDateTime dayZero) {
+    static XlsxCell ofNumber(BigDecimal stored, CellFormat format, LocalDateTime dayZero) {
         BigDecimal number = stored.round(PRECISION).stripTrailingZeros();
-        String digits = NumberFormat.plain(number);
-        NumberFormat.Section section = format.sectionFor(number);
+        String digits = CellFormat.plain(number);
+        CellFormat.Section section = format.sectionFor(number);
         if (section.isDate()) {
             double days = number.doubleValue();
             return plain(days < 0 || days > LAST_DAY ? digits : date(days, dayZero)).with(Mark.DATE);

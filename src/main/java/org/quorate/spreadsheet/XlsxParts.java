@@ -1,13 +1,21 @@
 package org.quorate.spreadsheet;
 
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.zip.Deflater;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamConstants;
 import javax.xml.stream.XMLStreamException;
@@ -16,21 +24,28 @@ import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipFile;
 import org.apache.commons.compress.utils.SeekableInMemoryByteChannel;
 import org.apache.commons.io.IOUtils;
+import org.dhatim.fastexcel.reader.ReadableWorkbook;
+import org.dhatim.fastexcel.reader.ReadingOptions;
 import org.quorate.model.Numbers;
 
-/// Opens the parts of a workbook's archive, and holds the styles and texts that its sheets share.
+/// Opens the parts of a workbook's archive for what fastexcel does not read: fonts, merged cells and hidden columns.
+///
+/// Apache POI reads these, but adds 17 MB to the package, and holds half a million cells in 390 MB.
 final class XlsxParts {
 
     static final int MOST_UNPACKED_BYTES = 100_000_000;
 
+    /// fastexcel fails on ISO dates and on some shared formulas, and is slow with array formulas.
+    private static final Pattern UNREADABLE_TYPE = Pattern.compile(" t=[\"'](?:d|shared|array)[\"'](?=[^<>]{0,200}>)");
+
     private final ZipFile zip;
     private final Map<String, String> partsById = new HashMap<>();
-    private final XlsxStyles styles = new XlsxStyles();
-    private final List<XlsxText> sharedTexts = new ArrayList<>();
+    private final XlsxStyles styles;
+    private final List<Optional<XlsxText>> sharedTexts = new ArrayList<>();
     private String stylesPart = "";
 
     interface Visitor {
-        void element(XMLStreamReader xml) throws XMLStreamException;
+        void element(XMLStreamReader xml) throws IOException, XMLStreamException;
 
         /// Whether the rest of the part stays unread.
         default boolean isPastLimit() {
@@ -38,8 +53,9 @@ final class XlsxParts {
         }
     }
 
-    XlsxParts(ZipFile zip) throws IOException, XMLStreamException {
+    XlsxParts(ZipFile zip, ReadableWorkbook book) throws IOException, XMLStreamException {
         this.zip = zip;
+        this.styles = new XlsxStyles(book);
         List<String> stringParts = new ArrayList<>();
         scan("xl/_rels/workbook.xml.rels", xml -> {
             String target = attribute(xml, "Target");
@@ -56,7 +72,7 @@ final class XlsxParts {
         if (!stringParts.isEmpty()) {
             scan(stringParts.getFirst(), xml -> {
                 if (xml.getLocalName().equals("si")) {
-                    sharedTexts.add(XlsxText.read(xml));
+                    sharedTexts.add(XlsxText.readIfRich(xml));
                 }
             });
         }
@@ -77,12 +93,29 @@ final class XlsxParts {
         return left == 0;
     }
 
+    /// Opens the workbook with the library, to which the types that it cannot read appear as text.
+    static ReadableWorkbook workbook(ZipFile zip) throws IOException {
+        ByteArrayOutputStream readable = new ByteArrayOutputStream();
+        boolean hasStyles = false;
+        try (ZipOutputStream out = new ZipOutputStream(readable)) {
+            out.setLevel(Deflater.BEST_SPEED);
+            for (ZipArchiveEntry entry : Collections.list(zip.getEntries())) {
+                String content = IOUtils.toString(() -> zip.getInputStream(entry), StandardCharsets.ISO_8859_1);
+                hasStyles |= entry.getName().equals("[Content_Types].xml") && content.contains("spreadsheetml.styles+xml");
+                out.putNextEntry(new ZipEntry(entry.getName()));
+                out.write(UNREADABLE_TYPE.matcher(content).replaceAll(" t='str'").getBytes(StandardCharsets.ISO_8859_1));
+            }
+        }
+        return new ReadableWorkbook(new ByteArrayInputStream(readable.toByteArray()), new ReadingOptions(hasStyles, true));
+    }
+
     XlsxStyles styles() {
         return styles;
     }
 
-    XlsxText sharedText(int index) {
-        return sharedTexts.get(index);
+    /// Also fails on a wrong index, for which the library would search until the memory is full.
+    Optional<XlsxText> richText(String index) {
+        return index.isEmpty() ? Optional.empty() : sharedTexts.get(Integer.parseInt(index));
     }
 
     void scanSheet(String sheetId, Visitor visitor) throws IOException, XMLStreamException {

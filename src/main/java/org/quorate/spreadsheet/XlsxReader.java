@@ -1,6 +1,5 @@
 package org.quorate.spreadsheet;
 
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.time.LocalDateTime;
 import java.util.ArrayList;
@@ -38,23 +37,23 @@ final class XlsxReader {
             if (XlsxParts.isTooLarge(zip)) {
                 throw pastLimit(file, 0, XlsxParts.MOST_UNPACKED_BYTES / 1_000_000 + " MB when unpacked");
             }
-            return reader.tables(bytes, new XlsxParts(zip), finder);
+            return reader.tables(zip, finder);
         } catch (IOException | XMLStreamException | RuntimeException damaged) {
             // The library reports damage with many kinds of unchecked exceptions.
             throw Sheet.unusable(file, 0, "The file is damaged, or its format is not supported. " + Spreadsheet.SAVE_AS);
         }
     }
 
-    private List<Sheet> tables(byte[] bytes, XlsxParts parts, TableFinder finder)
-            throws IOException, XMLStreamException, UnusableFileException {
+    private List<Sheet> tables(ZipFile zip, TableFinder finder) throws IOException, XMLStreamException, UnusableFileException {
         List<Sheet> tables = new ArrayList<>();
-        try (ReadableWorkbook book = new ReadableWorkbook(new ByteArrayInputStream(bytes))) {
+        try (ReadableWorkbook book = XlsxParts.workbook(zip)) {
             if (book.getSheets().count() > MOST_SHEETS) {
                 throw pastLimit(file, 0, MOST_SHEETS + " sheets");
             }
+            XlsxParts parts = new XlsxParts(zip, book);
             long cellsLeft = MOST_CELLS;
             for (var sheet : book.getSheets().toList()) {
-                XlsxSheet content = new XlsxSheet(parts, book.isDate1904() ? DAY_ZERO_OF_1904 : DAY_ZERO, cellsLeft);
+                XlsxSheet content = new XlsxSheet(sheet, parts, book.isDate1904() ? DAY_ZERO_OF_1904 : DAY_ZERO, cellsLeft);
                 parts.scanSheet(sheet.getId(), content);
                 cellsLeft -= content.cellCount();
                 boolean hidden = sheet.getVisibility() != SheetVisibility.VISIBLE;

@@ -3,38 +3,46 @@ package org.quorate.spreadsheet;
 import static org.quorate.spreadsheet.XlsxParts.attribute;
 import static org.quorate.spreadsheet.XlsxParts.index;
 
+import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
+import org.dhatim.fastexcel.reader.Cell;
 import org.dhatim.fastexcel.reader.CellAddress;
 import org.dhatim.fastexcel.reader.CellRangeAddress;
+import org.dhatim.fastexcel.reader.Row;
 import org.quorate.finding.FileProblem;
 import org.quorate.finding.Severity;
 import org.quorate.spreadsheet.Sheet.Line;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
-/// Reads the cells of one sheet of a workbook. A formula gives its saved result, and is never evaluated.
+/// Joins the cells of one sheet, which fastexcel reads, with their markup. A formula gives its saved result, and is never evaluated.
 final class XlsxSheet implements XlsxParts.Visitor {
 
     private static final Pattern CELL_ADDRESS = Pattern.compile("[A-Z]{1,3}\\d{1,7}");
+    private static final Set<String> TEXT_TYPES = Set.of("s", "str", "inlineStr");
     private static final int LISTED = 5;
     /// In characters and in points. A smaller column or row shows nothing.
     private static final double LEAST_WIDTH = 0.5;
     private static final double LEAST_HEIGHT = 2;
 
+    private final org.dhatim.fastexcel.reader.Sheet sheet;
     private final XlsxParts parts;
     private final LocalDateTime dayZero;
     private final long mostCells;
@@ -44,7 +52,6 @@ final class XlsxSheet implements XlsxParts.Visitor {
     private final List<String> strayCells = new ArrayList<>();
     private final List<String> conditionallyStruck = new ArrayList<>();
     private Draft row = new Draft(0, new ArrayList<>(), false);
-    private int column = -1;
     private String conditionalRange = "";
     private long cells;
 
@@ -68,7 +75,8 @@ final class XlsxSheet implements XlsxParts.Visitor {
     }
 
     /// @param mostCells beyond this number, cells are no longer read
-    XlsxSheet(XlsxParts parts, LocalDateTime dayZero, long mostCells) {
+    XlsxSheet(org.dhatim.fastexcel.reader.Sheet sheet, XlsxParts parts, LocalDateTime dayZero, long mostCells) {
+        this.sheet = sheet;
         this.parts = parts;
         this.dayZero = dayZero;
         this.mostCells = mostCells;
@@ -80,18 +88,21 @@ final class XlsxSheet implements XlsxParts.Visitor {
     }
 
     @Override
-    public void element(XMLStreamReader xml) throws XMLStreamException {
+    public void element(XMLStreamReader xml) throws IOException, XMLStreamException {
         switch (xml.getLocalName()) {
             case "col" -> {
                 if (isHidden(xml, "width", LEAST_WIDTH)) {
                     IntStream.range(index(xml, "min") - 1, Math.min(index(xml, "max"), Sheet.MOST_COLUMNS)).forEach(hiddenColumns::add);
                 }
             }
-            case "row" -> {
-                row = new Draft(Math.max(row.number() + 1, index(xml, "r")), new ArrayList<>(), isHidden(xml, "ht", LEAST_HEIGHT));
-                column = -1;
+            case "sheetData" -> {
+                try (Stream<Row> stream = sheet.openStream()) {
+                    Iterator<Row> rows = stream.iterator();
+                    while (!isPastLimit() && XlsxParts.nextWithin(xml, "sheetData")) {
+                        addRow(xml, rows);
+                    }
+                }
             }
-            case "c" -> add(cell(xml));
             case "mergeCell" -> merge(CellRangeAddress.valueOf(attribute(xml, "ref")));
             case "conditionalFormatting" -> conditionalRange = attribute(xml, "sqref");
             case "cfRule" -> {
@@ -109,36 +120,33 @@ final class XlsxSheet implements XlsxParts.Visitor {
         return attribute(xml, "hidden").matches("1|true") || !size.isEmpty() && Double.parseDouble(size) < least;
     }
 
-    private XlsxCell cell(XMLStreamReader xml) throws XMLStreamException {
-        String reference = attribute(xml, "r");
-        if (!reference.isEmpty() && !CELL_ADDRESS.matcher(reference).matches()) {
-            throw new XMLStreamException("A cell has an invalid reference.");
-        }
-        column = reference.isEmpty() ? column + 1 : new CellAddress(reference).getColumn();
-        String type = attribute(xml, "t");
-        XlsxStyles.Style style = parts.styles().style(index(xml, "s"));
-        String value = "";
-        XlsxText inline = XlsxText.of("");
-        boolean isFormula = false;
-        boolean isSum = false;
-        while (XlsxParts.nextWithin(xml, "c")) {
-            switch (xml.getLocalName()) {
-                case "v" -> value = xml.getElementText().replace("_x000D_", "").strip();
-                case "is" -> inline = XlsxText.read(xml);
-                case "f" -> {
-                    String sharedId = attribute(xml, "si");
-                    isFormula = true;
-                    isSum = sums.isSum(xml.getElementText(), sharedId, address());
-                }
-                default -> {
-                }
+    /// The markup is read first, because the library would reserve memory for every column up to an invalid reference.
+    private void addRow(XMLStreamReader xml, Iterator<Row> rows) throws XMLStreamException {
+        row = new Draft(Math.max(row.number() + 1, index(xml, "r")), new ArrayList<>(), isHidden(xml, "ht", LEAST_HEIGHT));
+        Map<Integer, XlsxMarkup> markups = new TreeMap<>();
+        int column = -1;
+        while (XlsxParts.nextWithin(xml, "row")) {
+            String reference = attribute(xml, "r");
+            if (!reference.isEmpty() && !CELL_ADDRESS.matcher(reference).matches()) {
+                throw new XMLStreamException("A cell has an invalid reference.");
+            }
+            if (xml.getLocalName().equals("c")) {
+                column = reference.isEmpty() ? column + 1 : new CellAddress(reference).getColumn();
+                markups.put(column, XlsxMarkup.read(xml, parts));
             }
         }
-        XlsxCell cell = switch (type) {
-            case "s" -> value.isEmpty() ? XlsxCell.EMPTY : XlsxCell.ofText(parts.sharedText(Integer.parseInt(value)), style);
-            case "inlineStr", "str" -> XlsxCell.ofText(value.isEmpty() ? inline : XlsxText.of(value), style);
-            default -> ofValue(type, value, style, isFormula);
-        };
+        Row stored = rows.next();
+        markups.forEach((at, markup) -> add(at, cell(stored.getCell(at), markup)));
+    }
+
+    private XlsxCell cell(Cell stored, XlsxMarkup markup) {
+        XlsxStyles.Style style = parts.styles().style(markup.style());
+        String text = Objects.requireNonNullElse(stored.getRawValue(), "").replace("_x000D_", "").strip();
+        String formula = Objects.requireNonNullElse(stored.getFormula(), "");
+        boolean isFormula = !formula.isEmpty() || !markup.sharedFormulaId().isEmpty();
+        XlsxCell cell = TEXT_TYPES.contains(markup.type()) ? XlsxCell.ofText(markup.richText().orElse(XlsxText.of(text)), style)
+                : ofValue(markup.type(), text, style, isFormula);
+        boolean isSum = isFormula && sums.isSum(formula, markup.sharedFormulaId(), address(stored.getColumnIndex()));
         return isSum ? cell.with(Mark.SUM) : cell;
     }
 
@@ -159,18 +167,18 @@ final class XlsxSheet implements XlsxParts.Visitor {
         return style.isStruck() ? cell.with(Mark.STRUCK_THROUGH) : cell;
     }
 
-    private String address() {
+    private String address(int column) {
         return new CellAddress(row.number() - 1, column).toString();
     }
 
     /// A row that is filled up to the last column makes its table too wide. Any other cell beyond that column belongs to no table.
-    private void add(XlsxCell cell) {
+    private void add(int column, XlsxCell cell) {
         if (cell.text().isEmpty()) {
             return;
         }
         int width = row.cells().size();
         if (column >= Sheet.MOST_COLUMNS && width < Sheet.MOST_COLUMNS) {
-            strayCells.add(address());
+            strayCells.add(address(column));
         } else {
             row.set(Math.min(column, Sheet.MOST_COLUMNS), cell);
             drafts.put(row.number(), row);

@@ -10,22 +10,27 @@ import java.util.List;
 import java.util.Map;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
+import org.dhatim.fastexcel.reader.ReadableWorkbook;
 
-/// The number format and the strikethrough of each cell style of a workbook.
+/// The number format and the strikethrough of each cell style of a workbook. fastexcel reads the formats, but no fonts.
 final class XlsxStyles {
 
-    private static final Style DEFAULT = new Style(NumberFormat.GENERAL, false);
+    private static final Style DEFAULT = new Style(CellFormat.GENERAL, false);
 
-    private final Map<Integer, NumberFormat> formats = new HashMap<>();
+    private final ReadableWorkbook book;
+    private final Map<Integer, CellFormat> formats = new HashMap<>();
     private final BitSet struckFonts = new BitSet();
     private final BitSet struckConditionalStyles = new BitSet();
     private final List<Style> styles = new ArrayList<>();
 
-    record Style(NumberFormat format, boolean isStruck) {}
+    record Style(CellFormat format, boolean isStruck) {}
+
+    XlsxStyles(ReadableWorkbook book) {
+        this.book = book;
+    }
 
     void element(XMLStreamReader xml) throws XMLStreamException {
         switch (xml.getLocalName()) {
-            case "numFmt" -> formats.put(index(xml, "numFmtId"), new NumberFormat(attribute(xml, "formatCode")));
             case "fonts" -> findStruck(xml, "font", struckFonts);
             case "dxfs" -> findStruck(xml, "dxf", struckConditionalStyles);
             case "cellXfs" -> readStyles(xml);
@@ -37,7 +42,7 @@ final class XlsxStyles {
     private void readStyles(XMLStreamReader xml) throws XMLStreamException {
         while (XlsxParts.nextWithin(xml, "cellXfs")) {
             if (xml.getLocalName().equals("xf")) {
-                NumberFormat format = formats.computeIfAbsent(index(xml, "numFmtId"), id -> new NumberFormat(builtIn(id)));
+                CellFormat format = formats.computeIfAbsent(index(xml, "numFmtId"), id -> new CellFormat(code(id)));
                 styles.add(new Style(format, struckFonts.get(index(xml, "fontId"))));
             }
         }
@@ -59,20 +64,10 @@ final class XlsxStyles {
         return !attribute(xml, "val").matches("0|false");
     }
 
-    /// ECMA-376, part 1, 18.8.30. All dates and times are treated alike.
-    private static String builtIn(int id) {
-        return switch (id) {
-            case 1 -> "0";
-            case 2 -> "0.00";
-            case 3, 5, 6, 37, 38, 41, 42 -> "#,##0";
-            case 4, 7, 8, 39, 40, 43, 44 -> "#,##0.00";
-            case 9 -> "0%";
-            case 10 -> "0.00%";
-            case 11, 48 -> "0.00E+00";
-            case 12, 13 -> "# ?/?";
-            case 49 -> "@";
-            default -> id >= 14 && id <= 58 ? "yyyy-mm-dd" : "General";
-        };
+    /// The library lacks the built-in dates of East Asian languages (ECMA-376, part 1, 18.8.30).
+    private String code(int id) {
+        boolean isAsianDate = (id >= 27 && id <= 36) || (id >= 50 && id <= 58);
+        return book.getNumFmtIdToFormat().getOrDefault(Integer.toString(id), isAsianDate ? "yyyy-mm-dd" : "General");
     }
 
     Style style(int index) {

@@ -2,6 +2,7 @@ package org.quorate.spreadsheet;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
@@ -17,8 +18,8 @@ record XlsxText(List<Run> runs) {
         return new XlsxText(List.of(new Run(text, Font.OF_CELL)));
     }
 
-    /// Reads the element `si` or `is` to its end.
-    static XlsxText read(XMLStreamReader xml) throws XMLStreamException {
+    /// Reads the element `si` or `is` to its end. Empty if it is one plain run, which the library reads.
+    static Optional<XlsxText> readIfRich(XMLStreamReader xml) throws XMLStreamException {
         String element = xml.getLocalName();
         List<Run> runs = new ArrayList<>();
         Font font = Font.OF_CELL;
@@ -34,7 +35,7 @@ record XlsxText(List<Run> runs) {
                 }
             }
         }
-        return new XlsxText(List.copyOf(runs));
+        return runs.size() > 1 || font != Font.OF_CELL ? Optional.of(new XlsxText(List.copyOf(runs))) : Optional.empty();
     }
 
     String whole() {

@@ -144,6 +144,13 @@ class WorkbookTest {
     }
 
     @Test
+    void aCellThatSharesAFormulaIsAFormula() throws Exception {
+        String cells = "<c r='B2'><f t='shared' ref='B2:C2' si='0'>E2</f><v>8</v></c><c r='C2'><f t='shared' si='0'/></c>";
+
+        assertThat(Imports.places(imported(withCells("<c t='str'><v>h1</v></c>" + cells)), Severity.ERROR)).containsExactly("2:3");
+    }
+
+    @Test
     void aDamagedWorkbookIsRefused() throws Exception {
         for (byte[] bytes : List.of(Arrays.copyOf(withCells(""), 900), withCells("<c"), withCells("<c t='s'><v>2000000000</v></c>"),
                 withCells("<c r='ZZZZZZ2'><v>1</v></c>"))) {

@@ -2,17 +2,24 @@ package org.quorate.spreadsheet;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.text.DecimalFormat;
+import java.text.DecimalFormatSymbols;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /// Shows values as a format code of a workbook does (ECMA-376, part 1, 18.8.31), with English separators.
-final class NumberFormat {
+///
+/// fastexcel applies no formats, and Apache POI shows codes such as `"Rack "General` wrongly. So this class divides the code, and
+/// [DecimalFormat] writes the digits.
+final class CellFormat {
 
     private static final int LONGEST_CODE = 255;
     private static final int LARGEST_EXPONENT = 30;
@@ -20,11 +27,11 @@ final class NumberFormat {
     private static final Pattern CONDITION = Pattern.compile("\\[([<>=]{1,2})(-?\\d+(?:\\.\\d+)?)]");
     private static final Pattern DATE = Pattern.compile("(?i)[dmyhs]|\\[[hms]+]");
 
-    static final NumberFormat GENERAL = new NumberFormat("General");
+    static final CellFormat GENERAL = new CellFormat("General");
 
     private final List<Section> sections = new ArrayList<>();
 
-    NumberFormat(String code) {
+    CellFormat(String code) {
         List<String> tokens = new ArrayList<>();
         String usable = code.isEmpty() || code.length() > LONGEST_CODE ? "General" : code;
         for (String token : TOKEN.matcher(usable + ";").results().map(MatchResult::group).toList()) {
@@ -80,59 +87,36 @@ final class NumberFormat {
             if (lastDigit() < 0 || Math.abs(number.scale()) > LARGEST_EXPONENT) {
                 return lastDigit() < 0 ? around(plain(number)) : plain(number);
             }
-            int point = tokens.contains(".") ? tokens.indexOf(".") : tokens.size();
-            List<String> decimalPlaces = tokens.subList(point, tokens.size());
-            int places = (int) decimalPlaces.stream().filter(Section::isDigit).count();
-            String digits = number.abs().movePointRight(shift()).setScale(places, RoundingMode.HALF_UP).toPlainString();
-            String[] parts = (digits + ".").split("\\.", -1);
-            return (number.signum() < 0 ? "-" : "") + whole(tokens.subList(0, point), parts[0]) + decimals(decimalPlaces, parts[1]);
-        }
-
-        /// Fills the places from the right. The first place takes all remaining digits.
-        private static String whole(List<String> places, String number) {
-            List<Integer> digitsAt = new ArrayList<>();
-            for (int at = 0; at < places.size(); at++) {
-                if (isDigit(places.get(at))) {
-                    digitsAt.add(at);
-                }
-            }
-            String digits = number.equals("0") ? "" : number;
-            if (digitsAt.isEmpty()) {
-                return literals(places) + digits;
-            }
-            if (places.subList(digitsAt.getFirst(), digitsAt.getLast()).contains(",")) {
-                return literals(places.subList(0, digitsAt.getFirst())) + String.format(Locale.ROOT, "%,.0f", new BigDecimal(number))
-                        + literals(places.subList(digitsAt.getLast() + 1, places.size()));
-            }
-            StringBuilder text = new StringBuilder();
-            for (int at = places.size() - 1; at >= 0; at--) {
-                String token = places.get(at);
-                if (!isDigit(token)) {
-                    text.insert(0, literal(token));
-                } else if (digits.isEmpty()) {
-                    text.insert(0, token.equals("0") ? "0" : "");
+            int first = Math.min(indexOf(tokens, Section::isDigit), indexOf(tokens, "."::equals));
+            List<String> places = tokens.subList(first, lastDigit() + 1);
+            StringBuilder text = new StringBuilder(digits(number.abs().movePointRight(shift()), places));
+            // A text between the digits, as in 00-00, counts its place from the right.
+            int at = text.length();
+            for (String token : places.reversed()) {
+                if (isDigit(token) || token.equals(".")) {
+                    at = Math.max(0, at - 1);
                 } else {
-                    int kept = at == digitsAt.getFirst() ? 0 : digits.length() - 1;
-                    text.insert(0, digits.substring(kept));
-                    digits = digits.substring(0, kept);
+                    text.insert(at, literal(token));
                 }
             }
-            return text.toString();
+            String suffix = literals(tokens.subList(lastDigit() + 1, tokens.size()).stream().dropWhile("."::equals).toList());
+            return (number.signum() < 0 ? "-" : "") + literals(tokens.subList(0, first)) + text + suffix;
         }
 
-        private static String decimals(List<String> places, String digits) {
-            int significant = digits.replaceFirst("0+$", "").length();
-            StringBuilder text = new StringBuilder();
-            int next = 0;
-            for (String token : places) {
-                if (isDigit(token)) {
-                    text.append(next < significant || token.equals("0") ? digits.substring(next, next + 1) : "");
-                    next++;
-                } else if (!token.equals(".") || significant > 0 || places.contains("0")) {
-                    text.append(literal(token));
-                }
-            }
-            return text.toString();
+        private static String digits(BigDecimal number, List<String> places) {
+            List<String> whole = places.subList(0, indexOf(places, "."::equals));
+            List<String> decimals = places.subList(whole.size(), places.size());
+            DecimalFormat format = new DecimalFormat(whole.contains(",") ? "#,###" : "#", DecimalFormatSymbols.getInstance(Locale.ROOT));
+            format.setRoundingMode(RoundingMode.HALF_UP);
+            format.setMinimumIntegerDigits(Collections.frequency(whole, "0"));
+            format.setMaximumFractionDigits((int) decimals.stream().filter(Section::isDigit).count());
+            format.setMinimumFractionDigits(Collections.frequency(decimals, "0"));
+            return number.signum() == 0 && !places.contains("0") ? "" : format.format(number);
+        }
+
+        /// The size of the list if no token matches.
+        private static int indexOf(List<String> tokens, Predicate<String> wanted) {
+            return (int) tokens.stream().takeWhile(wanted.negate()).count();
         }
 
         private String around(String value) {
