@@ -34,6 +34,8 @@ final class HardenedXml extends StreamReaderDelegate {
             Pattern.compile("^JAXP00010002"), "An element has too many attributes",
             Pattern.compile("^JAXP00010005"), "A name is longer than 1,000 characters");
 
+    private static final Pattern START_OF_CIB = Pattern.compile("<(\\?xml|cib|configuration)\\b[^>]*");
+
     private final Input input;
     private int depth;
     private int comments;
@@ -57,6 +59,7 @@ final class HardenedXml extends StreamReaderDelegate {
 
         private final String text;
         private boolean isExhausted;
+        private boolean isRootClosed;
 
         Input(String text) {
             super(text);
@@ -80,6 +83,11 @@ final class HardenedXml extends StreamReaderDelegate {
             int column = location.getColumnNumber() - 1;
             if (fromLine.startsWith(DOCTYPE, column - DOCTYPE.length())) {
                 return new Refused("An element contains a document type declaration (DOCTYPE), which is not valid in a CIB", location);
+            }
+            String before = fromLine.substring(0, Math.clamp(column + 1L, 0, fromLine.length()));
+            Matcher start = START_OF_CIB.matcher(fromLine).region(Math.max(0, before.lastIndexOf('<')), fromLine.length());
+            if (isRootClosed && start.lookingAt() && start.end() >= column) {
+                return new Refused("A second CIB starts here. Save each CIB in its own file, with '>' instead of '>>'", location);
             }
             // the parser also looks ahead, for example to compare an end tag with a longer name
             return isExhausted && fromLine.indexOf('>', column) < 0 ? new Refused(ENDS_EARLY, location) : error;
@@ -134,6 +142,7 @@ final class HardenedXml extends StreamReaderDelegate {
             checkElement();
         } else if (event == END_ELEMENT) {
             depth--;
+            input.isRootClosed = depth == 0;
         }
         return event;
     }

@@ -2,11 +2,13 @@ package org.quorate.designfile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
+import static org.assertj.core.api.Assertions.tuple;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.finding.FileProblem;
 import org.quorate.finding.Severity;
 import org.quorate.finding.UnusableFileException;
@@ -154,5 +156,29 @@ class ProblemsTest {
     void name_what_came_along_from_a_web_page() {
         assertThat(DesignText.draft("quorate:\u00A02\ntopology: {}\n").problems().toString()).contains("Line 1 has a no-break space");
         assertThat(DesignText.draft("```yaml\nquorate: 2\n```\n").problems().toString()).contains("is Markdown");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            parameters: {options: noatime,nodiratime} | nodiratime is read as a key, because a comma inside braces ends a value.
+            parameters: {options: rw,uid=5}           | uid=5 is read as a key, because a comma inside braces ends a value.
+            description: web, mail                    | mail is read as a key, because a comma inside braces ends a value.
+            parameters: {ip=10.0.0.90}                | ip is followed by = instead of a colon. Write 'ip: VALUE'.
+            parameters: {a: b, ip=fd00::1 }           | ip is followed by = instead of a colon. Write 'ip: VALUE'.
+            parameters: {cidr_netmask:24}             | cidr_netmask has no space after its colon. Write 'cidr_netmask: VALUE'.
+            parameters: {cidr_netmask:\u00A024}       | Line 3 has a no-break space (U+00A0).
+            parameters: {a: b, c:}                    | c is empty; expected text
+            parameters: {a: b, c: ~}                  | c is empty; expected text
+            """)
+    void name_the_slip_inside_braces(String entries, String cause) {
+        String text = "quorate: 4\ncluster:\n  resources: [{primitive: p, agent: ocf:heartbeat:Dummy, " + entries + "}]\n";
+        assertThat(DesignText.draft(text).problems()).extracting(FileProblem::message).singleElement().asString().startsWith(cause);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\n", "\n\ndesign:\n  title: Shop\n", "\n# the shop\n\ndesign: {title: Shop}\n"})
+    void name_only_the_no_break_space_whatever_follows(String rest) {
+        assertThat(DesignText.draft("quorate:\u00A04" + rest).problems()).extracting(FileProblem::line, FileProblem::message)
+                .containsExactly(tuple(1, "Line 1 has a no-break space (U+00A0). Replace it with a normal space."));
     }
 }

@@ -20,6 +20,7 @@ import org.quorate.model.Primitive;
 /// Files that are broken or mean harm: one clear sentence each, or a design that carries them safely.
 class HostileInputTest {
 
+    private static final String SECOND_CIB = "A second CIB starts here. Save each CIB in its own file, with '>' instead of '>>'.";
     private static final String BOMB = "<!DOCTYPE cib [<!ENTITY a \"aaaaaaaaaa\"><!ENTITY b \"&a;&a;&a;&a;&a;&a;&a;&a;\">]>\n<cib>&b;</cib>";
     private static final String EXTERNAL = "<!DOCTYPE cib SYSTEM \"file:///etc/passwd\">\n<cib/>";
     private static final String FILE_ENTITY = "<!DOCTYPE cib [<!ENTITY x SYSTEM \"file:///etc/passwd\">]><cib a=\"&x;\"/>";
@@ -37,7 +38,10 @@ class HostileInputTest {
                         "Line 3, column 11: The text ends here, before the XML is complete. Import the complete output of 'cibadmin --query'."),
                 Arguments.of("not closed", "<cib><configuration></cib>", "Line 1, column 23: The element type \"configuration\" must be terminated by the matching end-tag \"</configuration>\"."),
                 Arguments.of("junk after the end", "<cib/>junk", "Line 1, column 7: Content is not allowed in trailing section."),
-                Arguments.of("two roots", "<cib/><cib/>", "Line 1, column 8: The markup in the document following the root element must be well-formed."),
+                Arguments.of("two roots", "<cib/><cib/>", "Line 1, column 8: " + SECOND_CIB),
+                Arguments.of("two files in one", "<cib/>\n<?xml version=\"1.0\"?>\n<cib/>", "Line 2, column 6: " + SECOND_CIB),
+                Arguments.of("another root", "<cib/><a/>",
+                        "Line 1, column 8: The markup in the document following the root element must be well-formed."),
                 Arguments.of("an attribute twice", "<cib a=\"1\" a=\"2\"/>", "Line 1, column 19: Attribute a appears twice in element cib."),
                 Arguments.of("no quotes", "<cib a=1/>", "Line 1, column 8: Open quote is expected for attribute \"a\" associated with an  element type  \"cib\"."),
                 Arguments.of("a control character", "<cib a=\"\u0001\"/>", "Line 1, column 9: An invalid XML character (Unicode: 0x1) was found in the value of attribute \"a\" and element is \"cib\"."),

@@ -57,6 +57,10 @@ record Mending(List<String> lines, Map<Integer, Integer> shifts, String leftOut)
         return replaced(line - 1, LineRepair.quoted(lines.get(line - 1)), 0);
     }
 
+    Mending withNormalSpaces(int line) {
+        return replaced(line - 1, lines.get(line - 1).replace('\u00A0', ' '), 0);
+    }
+
     private Stream<Mending> mended(int index) {
         String line = lines.get(index);
         int colon = line.indexOf(": ");

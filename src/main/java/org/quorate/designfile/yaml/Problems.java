@@ -2,7 +2,9 @@ package org.quorate.designfile.yaml;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import org.quorate.finding.FileProblem;
 import org.quorate.finding.Severity;
@@ -15,6 +17,8 @@ public final class Problems {
 
     private final List<FileProblem> errors = new ArrayList<>();
     private final List<FileProblem> warnings = new ArrayList<>();
+
+    private final Map<Place, Slip> slips = new HashMap<>();
 
     private boolean isAgain;
     private boolean isPastLimit;
@@ -29,7 +33,19 @@ public final class Problems {
         return isPastLimit;
     }
 
+    /// Notes a typing mistake that is valid YAML. If it leads to an error at one of these places, it is reported instead of that error.
+    void suspect(Slip slip, Place... places) {
+        for (Place place : places) {
+            slips.put(place, slip);
+        }
+    }
+
     public void error(Place place, String message) {
+        Slip cause = slips.getOrDefault(place, new Slip(place, message));
+        addError(cause.place(), cause.message());
+    }
+
+    private void addError(Place place, String message) {
         if (isPastLimit) {
             return;
         }

@@ -1,10 +1,6 @@
 package org.quorate.designfile.yaml;
 
-import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
@@ -15,8 +11,6 @@ final class SyntaxTrouble {
     private static final String NO_COLON = "could not find expected ':'";
     /// how many characters before and behind a mark are looked at
     private static final int AROUND = 200;
-    /// in the indentation, or behind a key
-    private static final Pattern NO_BREAK = Pattern.compile("[ -]*([\\w-]+:)?\\u00A0");
 
     private SyntaxTrouble() {
     }
@@ -30,9 +24,8 @@ final class SyntaxTrouble {
     static String sentence(MarkedYAMLException wrong) {
         String problem = Objects.requireNonNullElse(wrong.getProblem(), "").strip();
         String context = Objects.requireNonNullElse(wrong.getContext(), "").strip();
-        Optional<String> pasted = pasted(wrong.getProblemMark());
-        if (pasted.isPresent()) {
-            return pasted.get();
+        if (wrong.getProblemMark() != null && behind(wrong.getProblemMark()).startsWith("```")) {
+            return "``` is Markdown, not YAML. Remove the line.";
         } else if (problem.contains("mapping values are not allowed")) {
             return "A key is not allowed here. If a value contains \": \", put it in quotes.";
         } else if (problem.contains("(TAB)")) {
@@ -53,18 +46,13 @@ final class SyntaxTrouble {
         return "The YAML is not valid: " + (context.isEmpty() ? problem : context + ", " + problem) + ".";
     }
 
-    /// What comes along from a web page, in the line of the mark or the one above it.
-    private static Optional<String> pasted(@Nullable Mark mark) {
-        if (mark == null) {
-            return Optional.empty();
-        }
-        if (behind(mark).startsWith("```")) {
-            return Optional.of("``` is Markdown, not YAML. Remove the line.");
-        }
-        List<String> lines = List.of(before(mark).split("\n", -1)).reversed();
-        return IntStream.range(0, Math.min(2, lines.size())).filter(up -> NO_BREAK.matcher(lines.get(up)).lookingAt())
-                .mapToObj(up -> "Line %d has a no-break space (U+00A0). Replace it with a normal space.".formatted(mark.getLine() + 1 - up))
-                .findFirst();
+    /// Whether an empty value in braces is empty because its entry has no colon.
+    static boolean lacksColon(Mark value) {
+        return !before(value).endsWith(":") && (behind(value).startsWith(",") || behind(value).startsWith("}"));
+    }
+
+    static boolean isAfterComma(Mark mark) {
+        return before(mark).endsWith(",");
     }
 
     private static String before(Mark mark) {

@@ -67,7 +67,9 @@ public final class YamlReader {
         try {
             return new YamlReader(text, problems).document();
         } catch (MarkedYAMLException wrong) {
-            problems.error(place(SyntaxTrouble.mark(wrong)), SyntaxTrouble.sentence(wrong));
+            Slip slip = Slip.noBreakSpaceBefore(place(wrong.getProblemMark()), text.lines().toList())
+                    .orElseGet(() -> new Slip(place(SyntaxTrouble.mark(wrong)), SyntaxTrouble.sentence(wrong)));
+            problems.error(slip.place(), slip.message());
         } catch (ReaderException wrong) {
             problems.error(CommentScan.place(text, wrong.getPosition()),
                     "The character U+%04X is not allowed in YAML. Write it as \\u%04X in double quotes.".formatted(wrong.getCodePoint(), wrong.getCodePoint()));
@@ -96,6 +98,12 @@ public final class YamlReader {
                 if (open > 0 && open < place.line()) {
                     problems.error(new Place(open, mending.lines().get(open - 1).lastIndexOf('"') + 1), "This quote is not closed on the same line. Add the closing quote.");
                     mending = mending.quoted(open);
+                    continue;
+                }
+                Optional<Slip> space = Slip.noBreakSpaceBefore(place, mending.lines());
+                if (space.isPresent()) {
+                    problems.error(space.get().place(), space.get().message());
+                    mending = mending.withNormalSpaces(space.get().place().line());
                     continue;
                 }
                 if (last == 0 || place.line() > last + 1) {
@@ -178,6 +186,9 @@ public final class YamlReader {
 
     private Scalar scalar(ScalarEvent event, Place place) {
         scalars.add(CommentScan.Span.of(event));
+        if (event.isPlain()) {
+            Slip.noBreakSpace(event.getValue(), place).ifPresent(slip -> problems.suspect(slip, place));
+        }
         return new Scalar(place, event.getValue(), event.isPlain());
     }
 
@@ -194,11 +205,18 @@ public final class YamlReader {
         Map<String, Place> seen = new HashMap<>();
         List<Entry> entries = new ArrayList<>();
         while (!parser.checkEvent(Event.ID.MappingEnd)) {
+            Mark keyStart = parser.peekEvent().getStartMark();
             Node key = node(depth + 1);
+            Mark valueStart = parser.peekEvent().getStartMark();
             Node value = node(depth + 1);
             if (!(key instanceof Scalar scalar)) {
                 unusable(key.place(), "A key must be text, not a list or mapping.");
                 continue;
+            }
+            if (start.isFlow() && value instanceof Scalar empty && empty.isNothing() && SyntaxTrouble.lacksColon(valueStart)) {
+                Slip.noBreakSpace(scalar.text(), key.place())
+                        .or(() -> Slip.withoutColon(scalar, entries.isEmpty(), SyntaxTrouble.isAfterComma(keyStart)))
+                        .ifPresent(slip -> problems.suspect(slip, key.place(), value.place()));
             }
             @Nullable Place first = seen.putIfAbsent(scalar.text(), scalar.place());
             if (first == null) {
