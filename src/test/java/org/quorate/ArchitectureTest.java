@@ -25,6 +25,7 @@ import java.io.PrintStream;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -166,7 +167,7 @@ class ArchitectureTest {
             entry("org.jgrapht", List.of("analysis..", "layout.services", "rules.resources", "simulate.goal.search", "simulate.schedule")),
             entry("org.eclipse.elk", List.of("layout", "layout.services")),
             entry("org.eclipse.emf", List.of("layout", "layout.services")),
-            entry("com.google.common", List.of("address", "export.pcs", "importing.source", "report")),
+            entry("com.google.common", List.of("address", "designfile", "export.pcs", "importing.source", "report")),
             entry("org.apache.commons.compress", List.of("importing.source", "spreadsheet")),
             entry("org.apache.commons.csv", List.of("cli.output", "spreadsheet")),
             entry("org.apache.commons.io", List.of("importing.ansible", "spreadsheet")),
@@ -243,6 +244,10 @@ class ArchitectureTest {
     static final ArchRule LINES_END_WITH_LF = noClasses().that().haveNameNotMatching(".*[.](LfPrintStream|LabSocket|LabServer)")
             .should().callMethod(System.class, "lineSeparator").orShould().callMethod(BufferedWriter.class, "newLine")
             .orShould().callConstructorWhere(target(owner(name(PrintStream.class.getName()))));
+
+    @ArchTest
+    static final ArchRule ONE_CLASS_REPLACES_FILES = noClasses().that().doNotHaveSimpleName("AtomicWrite")
+            .should().accessField(StandardCopyOption.class, "ATOMIC_MOVE").because("AtomicWrite keeps permissions and removes leftovers");
 
     @ArchTest
     static final ArchRule NO_MUTABLE_STATICS = fields().that().areStatic().should().beFinal()

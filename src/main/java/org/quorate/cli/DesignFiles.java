@@ -351,7 +351,6 @@ final class DesignFiles {
         // Of two commands at once the second waits here, and sees that the file is another one. A lock on the file itself would end with the
         // first reading of it.
         try (FileChannel file = FileChannel.open(turn, StandardOpenOption.CREATE, StandardOpenOption.WRITE); FileLock _ = file.lock()) {
-            requireUnchanged(name, design);
             save(path, design);
         } finally {
             Files.deleteIfExists(turn);
@@ -359,7 +358,9 @@ final class DesignFiles {
     }
 
     private void save(Path file, Named design) throws IOException {
-        Places.ofUser().outputFiles().saveDesign(file, DesignText.write(design.design(), design.comments())).ifPresent(this::warn);
+        Optional<NamedText> read = design.files().stream().filter(each -> each.name().equals(FileNames.of(file))).findFirst();
+        OutputFiles outputs = Places.ofUser().outputFiles().expecting(target -> read.isEmpty() || isStill(target, read.get().text()));
+        outputs.saveDesign(file, DesignText.write(design.design(), design.comments())).ifPresent(this::warn);
     }
 
     /// Whether an existing file is one of the inputs, however it is spelled.
@@ -372,18 +373,10 @@ final class DesignFiles {
         return false;
     }
 
-    /// @throws Refusal if somebody else has changed the file since it was read
-    private static void requireUnchanged(String name, Named design) throws Refusal, IOException {
-        Optional<NamedText> read = design.files().stream().filter(file -> file.name().equals(FileNames.of(Path.of(name)))).findFirst();
-        if (read.isPresent() && !isStill(Path.of(name), read.get().text())) {
-            throw new Refusal(name + " was changed by another program, so nothing was written. Run the command again.");
-        }
-    }
-
-    private static boolean isStill(Path file, String text) throws IOException {
+    private static boolean isStill(Path file, String text) {
         try {
             return DesignFile.readText(file).equals(text);
-        } catch (UnusableFileException changed) {
+        } catch (IOException | UnusableFileException changed) {
             return false;
         }
     }
@@ -412,11 +405,11 @@ final class DesignFiles {
     }
 
     /// Writes the new text of a design to the file that it was read from.
-    void rewrite(String name, String text) throws IOException {
+    void rewrite(String name, String read, String text) throws IOException {
         if (name.equals(STANDARD)) {
             writeText(name, text, false);
         } else {
-            Places.ofUser().outputFiles().rewrite(Path.of(name), text).ifPresent(this::warn);
+            Places.ofUser().outputFiles().expecting(target -> isStill(target, read)).rewrite(Path.of(name), text).ifPresent(this::warn);
         }
     }
 

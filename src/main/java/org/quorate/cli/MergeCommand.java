@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.cli.output.Streams;
 import org.quorate.cli.output.Terminal;
+import org.quorate.designfile.AtomicWrite;
 import org.quorate.designfile.DesignFile;
 import org.quorate.designfile.DesignMerge;
 import org.quorate.designfile.DesignText;
@@ -103,7 +104,7 @@ final class MergeCommand implements Callable<Integer> {
     /// Without -o as git's own merge does it: git has what was there.
     private void write(String text) throws IOException {
         if (output == null) {
-            DesignFile.replaceText(Path.of(ours), text);
+            AtomicWrite.replace(Path.of(ours), text);
         } else {
             files.writeText(output, text, false);
         }

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.quorate.designfile.AtomicWrite;
 import org.quorate.designfile.DesignFile;
 import org.quorate.export.pcs.Runner;
 
@@ -43,7 +44,7 @@ final class RunnerFile {
         if (!script.equals(DesignFiles.STANDARD)) {
             files.requireNoDesign(script);
             requireOtherThan(Path.of(script));
-            DesignFile.requireWritable(Path.of(script));
+            AtomicWrite.requireWritable(Path.of(script));
         }
         if (!DesignFile.holds(path, Runner.text().getBytes(StandardCharsets.UTF_8))) {
             files.writeText(name, Runner.text(), false);
@@ -53,12 +54,12 @@ final class RunnerFile {
     /// Returns the advice to copy the runner, unless the script will find it where both are written.
     Optional<String> adviceFor(String script) {
         boolean isBeside =
-                !script.equals(DesignFiles.STANDARD) && DesignFile.isSameTarget(path, Path.of(script).resolveSibling(fileName()));
+                !script.equals(DesignFiles.STANDARD) && AtomicWrite.isSameTarget(path, Path.of(script).resolveSibling(fileName()));
         return isBeside ? Optional.empty() : Optional.of("Copy " + fileName() + " into the folder of the script.");
     }
 
     private void requireOtherThan(Path script) throws Refusal {
-        if (DesignFile.isSameTarget(path, script) || fileName().equals(String.valueOf(script.getFileName()))) {
+        if (AtomicWrite.isSameTarget(path, script) || fileName().equals(String.valueOf(script.getFileName()))) {
             throw new Refusal("The script and its runner must be different files with different names. Change -o or --runner.");
         }
     }

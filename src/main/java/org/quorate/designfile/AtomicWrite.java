@@ -3,7 +3,10 @@ package org.quorate.designfile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.FileSystemException;
 import java.nio.file.FileSystemLoopException;
 import java.nio.file.Files;
@@ -15,52 +18,77 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /// Replaces a file's content in one step: temporary file in the same directory, flush to the disk, rename. Whatever
-/// happens meanwhile, the name leads to the whole old content or to the whole new one.
-final class AtomicWrite {
+/// happens meanwhile, the name leads to the whole old content or to the whole new one. The next write in the
+/// directory removes the temporary files of a process that was killed.
+public final class AtomicWrite {
 
     private static final int LINKS = 40;
+    /// The attributes that show a write.
+    private static final String STAMP = "size,lastModifiedTime,fileKey";
+    /// The first number is the writer's process.
+    private static final Pattern TEMPORARY = Pattern.compile("\\.quorate-(\\d{1,18})-\\p{XDigit}+\\.tmp");
 
     /// Chooses the file that gets the old content of `target`. If it is `target` itself, no file does.
     interface Backup {
         Path of(Path target) throws IOException;
     }
 
+    /// Another program has written the file since it was read.
+    static final class ChangedException extends IOException {}
+
     private final Path target;
-    private final Backup backup;
     private final Path directory;
 
-    private AtomicWrite(Path target, Backup backup) {
+    private AtomicWrite(Path target) {
         this.target = target;
-        this.backup = backup;
         this.directory = target.toAbsolutePath().getParent();
     }
 
+    /// Writes one of Quorate's own files: no backup is kept, and the last writer wins.
+    ///
     /// @throws IOException with a sentence for users; the file is as it was, and no temporary file is left
+    public static void replace(Path file, byte[] content) throws IOException {
+        write(file, content, Optional.empty());
+    }
+
+    /// The same for a text, in UTF-8.
+    public static void replace(Path file, String text) throws IOException {
+        replace(file, text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /// Writes a user's file, unless another program changes it meanwhile.
     static void write(Path file, byte[] content, Backup backup) throws IOException {
+        write(file, content, Optional.of(backup));
+    }
+
+    private static void write(Path file, byte[] content, Optional<Backup> backup) throws IOException {
         try {
-            new AtomicWrite(followed(file.toAbsolutePath()), backup).write(content);
+            new AtomicWrite(followed(file.toAbsolutePath())).write(content, backup);
+        } catch (ChangedException changed) {
+            throw new IOException(file + " was changed by another program, so nothing was written. Try again.", changed);
         } catch (IOException | ReadOnlyFileSystemException wrong) {
             throw new IOException(FileTrouble.sentence("written", file, wrong), wrong);
         }
     }
 
     /// Tries the steps of [#write] that can be refused, and changes nothing.
-    static void requireWritable(Path file) throws IOException {
+    public static void requireWritable(Path file) throws IOException {
         try {
-            AtomicWrite trial = new AtomicWrite(followed(file.toAbsolutePath()), target -> target);
-            if (Files.exists(trial.target) && !Files.isWritable(trial.target)) {
-                throw new AccessDeniedException(trial.target.toString());
-            }
-            Files.delete(trial.temporary(new byte[0]));
+            Files.delete(new AtomicWrite(followed(file.toAbsolutePath())).createTemporary());
         } catch (IOException | ReadOnlyFileSystemException wrong) {
             throw new IOException(FileTrouble.sentence("written", file, wrong), wrong);
         }
     }
 
     /// Whether writing to either name replaces the same file. False if one of them cannot be written.
-    static boolean isSameTarget(Path one, Path other) {
+    public static boolean isSameTarget(Path one, Path other) {
         try {
             Path first = followed(one.toAbsolutePath());
             Path second = followed(other.toAbsolutePath());
@@ -92,37 +120,50 @@ final class AtomicWrite {
         return at;
     }
 
-    private void write(byte[] content) throws IOException {
-        boolean replaces = Files.exists(target);
-        if (replaces && !Files.isWritable(target)) {
-            throw new AccessDeniedException(target.toString());
-        }
-        Path fresh = temporary(content);
+    private void write(byte[] content, Optional<Backup> backup) throws IOException {
+        Path fresh = createTemporary();
         try {
-            if (replaces) {
+            if (Files.exists(target)) {
                 keepPermissions(fresh);
-                keepBackup();
             }
-            Files.move(fresh, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            fill(fresh, content);
+            if (backup.isPresent() && Files.exists(target)) {
+                keepBackup(backup.get(), content);
+            }
+            move(fresh, target);
             flushDirectory();
         } finally {
             Files.deleteIfExists(fresh);
         }
+        removeLeftovers();
     }
 
-    private Path temporary(byte[] content) throws IOException {
-        Path fresh = Files.createFile(hidden());
-        try {
-            fill(fresh, content);
-            return fresh;
-        } catch (IOException wrong) {
-            Files.deleteIfExists(fresh);
-            throw wrong;
+    private static void move(Path from, Path to) throws IOException {
+        Files.move(from, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    }
+
+    private Path createTemporary() throws IOException {
+        if (Files.exists(target) && !Files.isWritable(target)) {
+            throw new AccessDeniedException(target.toString());
         }
+        return Files.createFile(hidden());
     }
 
     private Path hidden() {
-        return directory.resolve(".%s.%x.tmp".formatted(target.getFileName(), System.nanoTime()));
+        return directory.resolve(".quorate-%s-%x.tmp".formatted(ProcessHandle.current().pid(), ThreadLocalRandom.current().nextLong()));
+    }
+
+    private void removeLeftovers() {
+        try (DirectoryStream<Path> neighbours = Files.newDirectoryStream(directory)) {
+            for (Path neighbour : neighbours) {
+                Matcher name = TEMPORARY.matcher(neighbour.getFileName().toString());
+                if (name.matches() && ProcessHandle.of(Long.parseLong(name.group(1))).isEmpty()) {
+                    Files.deleteIfExists(neighbour);
+                }
+            }
+        } catch (IOException | DirectoryIteratorException notPermitted) {
+            // the file itself is written
+        }
     }
 
     /// Writes all of it, and returns when it is on the disk.
@@ -151,17 +192,22 @@ final class AtomicWrite {
         }
     }
 
-    /// the old content, itself in one step
-    private void keepBackup() throws IOException {
+    /// Keeps the old content, itself in one step. Only renames follow the test for another program's write.
+    private void keepBackup(Backup backup, byte[] content) throws IOException {
+        Map<String, Object> before = Files.readAttributes(target, STAMP);
         Path kept = backup.of(target);
-        if (kept.equals(target)) {
-            return;
-        }
         Path copy = hidden();
         try {
-            Files.copy(target, copy, StandardCopyOption.COPY_ATTRIBUTES);
-            flush(copy);
-            Files.move(copy, kept, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            if (!kept.equals(target)) {
+                Files.copy(target, copy, StandardCopyOption.COPY_ATTRIBUTES);
+                flush(copy);
+            }
+            if (!before.equals(Files.readAttributes(target, STAMP)) && !DesignFile.holds(target, content)) {
+                throw new ChangedException();
+            }
+            if (!kept.equals(target)) {
+                move(copy, kept);
+            }
         } finally {
             Files.deleteIfExists(copy);
         }

@@ -73,21 +73,6 @@ public final class DesignFile {
         AtomicWrite.write(file, text.getBytes(StandardCharsets.UTF_8), old -> backup(old, text));
     }
 
-    /// Writes a text in the same way, but keeps no backup: who calls has the old content.
-    public static void replaceText(Path file, String text) throws IOException {
-        AtomicWrite.write(file, text.getBytes(StandardCharsets.UTF_8), old -> old);
-    }
-
-    /// Fails as writing the file would, but changes nothing.
-    public static void requireWritable(Path file) throws IOException {
-        AtomicWrite.requireWritable(file);
-    }
-
-    /// Whether writing to either name replaces the same file.
-    public static boolean isSameTarget(Path one, Path other) {
-        return AtomicWrite.isSameTarget(one, other);
-    }
-
     /// Lets the owner of a file run it.
     static void makeExecutable(Path file) throws IOException {
         if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
@@ -123,7 +108,7 @@ public final class DesignFile {
 
     /// The text of a file that may hold a design or a configuration.
     ///
-    /// @throws UnusableFileException if it is too large or not UTF-8
+    /// @throws UnusableFileException if it is too large or no text
     /// @throws IOException           if it cannot be read; the message is a sentence for users
     public static String readText(Path file) throws IOException, UnusableFileException {
         try {

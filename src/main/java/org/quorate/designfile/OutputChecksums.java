@@ -63,7 +63,7 @@ final class OutputChecksums {
             List<String> lines = lines();
             Files.createDirectories(folder);
             if (lines.size() > 2 * KEPT_LINES) {
-                Files.write(file, lines.subList(lines.size() - KEPT_LINES, lines.size()), StandardCharsets.ISO_8859_1);
+                AtomicWrite.replace(file, String.join("\n", lines.subList(lines.size() - KEPT_LINES, lines.size())) + "\n");
             }
             String checksum = HexFormat.of().formatHex(digestOf(output, role).digest(content));
             Files.writeString(file, checksum + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);

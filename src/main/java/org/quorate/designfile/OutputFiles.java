@@ -10,6 +10,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /// Writes exports, designs and other results without losing the user's files.
@@ -19,10 +20,21 @@ import java.util.function.UnaryOperator;
 public final class OutputFiles {
 
     private final OutputChecksums checksums;
+    private final Predicate<Path> isAsRead;
 
     /// @param checksumFile records what Quorate wrote; without it, every replaced file gets a numbered copy
     public OutputFiles(Path checksumFile) {
-        checksums = new OutputChecksums(checksumFile);
+        this(new OutputChecksums(checksumFile), _ -> true);
+    }
+
+    private OutputFiles(OutputChecksums checksums, Predicate<Path> isAsRead) {
+        this.checksums = checksums;
+        this.isAsRead = isAsRead;
+    }
+
+    /// Saves an edited file only if it still has the content that was read. The test is part of the write, so no change slips past it.
+    public OutputFiles expecting(Predicate<Path> isAsRead) {
+        return new OutputFiles(checksums, isAsRead);
     }
 
     /// Returns a message for the user if a numbered copy was kept.
@@ -70,15 +82,24 @@ public final class OutputFiles {
     private Optional<String> rewrite(Path file, String text, UnaryOperator<Path> backupOf) throws IOException {
         List<String> messages = new ArrayList<>();
         AtomicWrite.write(file, text.getBytes(StandardCharsets.UTF_8), target -> {
+            if (!isAsRead.test(target)) {
+                throw new AtomicWrite.ChangedException();
+            }
+            boolean isFirstCopy = Files.notExists(numbered(target, 1));
+            byte[] old = Files.readAllBytes(target);
+            if (TextEncoding.isAssumed(old)) {
+                messages.add("Converted %s from Windows-1252 to UTF-8. Check that accented letters are correct. A copy is kept as %s."
+                        .formatted(target.getFileName(), shown(file, numberedCopy(target, target))));
+            }
             Path backup = backupOf.apply(target);
-            boolean isRecorded = checksums.addBackup(file, Files.readAllBytes(target));
+            boolean isRecorded = checksums.addBackup(file, old);
             // without records, each save would keep another copy
-            if (isRecorded || Files.notExists(numbered(target, 1))) {
+            if (isRecorded || isFirstCopy) {
                 keepForeignBackup(file, target, backup, messages);
             }
             return backup;
         });
-        return messages.stream().findFirst();
+        return messages.isEmpty() ? Optional.empty() : Optional.of(String.join(" ", messages));
     }
 
     /// Returns the backup that `target` needs, or `target` itself if it needs none.
@@ -125,9 +146,12 @@ public final class OutputFiles {
     }
 
     private static String message(Path file, Path replaced, Path copy) {
-        // a link can lead to another folder
-        Path shownCopy = Files.isSymbolicLink(file) ? copy : copy.getFileName();
         return "Replaced %s, which was edited or which Quorate did not write. A copy is kept as %s.".formatted(replaced.getFileName(),
-                shownCopy);
+                shown(file, copy));
+    }
+
+    /// A link can lead to another folder.
+    private static Path shown(Path file, Path copy) {
+        return Files.isSymbolicLink(file) ? copy : copy.getFileName();
     }
 }

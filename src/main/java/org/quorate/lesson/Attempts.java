@@ -7,7 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.quorate.designfile.DesignFile;
+import org.quorate.designfile.AtomicWrite;
 
 /// Keeps how far somebody has come in each lesson, with the design that was made of its first one.
 ///
@@ -47,7 +47,7 @@ public record Attempts(Path folder, Progress progress) {
     /// @throws IOException if it cannot be kept; the message is a sentence for users
     public void keep(LessonFolder lesson, Attempt attempt) throws IOException {
         Files.createDirectories(folder);
-        DesignFile.replaceText(state(lesson), "%d\n%s\n%d\n".formatted(attempt.step(),
+        AtomicWrite.replace(state(lesson), "%d\n%s\n%d\n".formatted(attempt.step(),
                 attempt.predictions().stream().map(right -> right ? "right" : "wrong").collect(Collectors.joining(" ")), attempt.hints()));
     }
 
@@ -56,7 +56,7 @@ public record Attempts(Path folder, Progress progress) {
     /// @throws IOException if it cannot be written; the message is a sentence for users
     public void begin(LessonFolder lesson, String start) throws IOException {
         Files.createDirectories(folder);
-        DesignFile.replaceText(design(lesson), start);
+        AtomicWrite.replace(design(lesson), start);
         keep(lesson, Attempt.NONE);
     }
 }

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import org.quorate.designfile.DesignFile;
+import org.quorate.designfile.AtomicWrite;
 
 /// Which lessons somebody has solved.
 ///
@@ -25,7 +25,7 @@ public record Progress(Optional<Path> file) {
         Set<String> all = new TreeSet<>(solved());
         if (file.isPresent() && all.add(lesson.name())) {
             Files.createDirectories(file.get().toAbsolutePath().getParent());
-            DesignFile.replaceText(file.get(), String.join("\n", all) + "\n");
+            AtomicWrite.replace(file.get(), String.join("\n", all) + "\n");
         }
     }
 }

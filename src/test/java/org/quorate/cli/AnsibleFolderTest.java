@@ -3,6 +3,7 @@ package org.quorate.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
@@ -56,6 +57,14 @@ class AnsibleFolderTest {
     @Test
     void theRulesRunOnTheVariablesOfAGroup() {
         assertThat(CheckAnswer.to("src/test/resources/cases/reports/playbook").errors()).anyMatch(rule -> rule.startsWith("FEN-"));
+    }
+
+    @Test
+    void anAssumedEncodingIsNamed() throws IOException {
+        Path variables = Files.createDirectory(folder.resolve("group_vars")).resolve("all");
+        Files.writeString(variables, "# Größe\nha_cluster_cluster_name: shop\n", StandardCharsets.ISO_8859_1);
+
+        assertThat(imported().err()).contains("all:1: The text is not UTF-8");
     }
 
     @Test

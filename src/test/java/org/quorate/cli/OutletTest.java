@@ -60,7 +60,7 @@ class OutletTest {
         String theirs = Files.readString(design) + "# theirs\n";
         Files.writeString(design, theirs);
 
-        assertThatThrownBy(() -> files.write(design.toString(), read)).isInstanceOf(Refusal.class)
+        assertThatThrownBy(() -> files.write(design.toString(), read)).isInstanceOf(IOException.class)
                 .hasMessageContaining("was changed by another program");
         assertThat(design).hasContent(theirs);
     }

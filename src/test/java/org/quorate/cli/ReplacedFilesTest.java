@@ -128,4 +128,25 @@ class ReplacedFilesTest {
         }
         assertThat(folder.resolve("book.xlsx")).hasBinaryContent(workbook);
     }
+
+    @Test
+    void aTableInWindows1252MayHaveAccentsInARow() throws IOException {
+        Files.write(folder.resolve("hosts.csv"), "Hostname,Rack,Größe\nn1,Süße Ecke,2U\n".getBytes(Charset.forName("windows-1252")));
+
+        CommandsTest.Outcome outcome = run("import @hosts.csv -o -");
+
+        assertThat(outcome.out()).contains("n1", "Süße Ecke");
+        assertThat(outcome.err()).contains("read as Windows-1252");
+    }
+
+    @Test
+    void aDesignWhoseEncodingWasAssumedIsKeptForGood() throws IOException {
+        byte[] original = DESIGN.replace("Zürich", "Łódź").getBytes(Charset.forName("windows-1250"));
+        Files.write(folder.resolve("a.yaml"), original);
+
+        assertThat(run("rename @a.yaml shop store").err()).contains("Converted a.yaml from Windows-1252", "a.yaml.1.bak");
+        assertThat(run("rename @a.yaml store shop").err()).doesNotContain(".bak");
+
+        assertThat(folder.resolve("a.yaml.1.bak")).hasBinaryContent(original);
+    }
 }

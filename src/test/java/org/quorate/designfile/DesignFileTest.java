@@ -112,11 +112,12 @@ class DesignFileTest {
 
     @Test
     void bytes_that_are_no_text_are_refused_with_their_line() throws IOException {
-        Files.write(file(), new byte[] {'a', '\n', 'b', (byte) 0xff});
+        Files.write(file(), new byte[] {'a', '\n', 'b', (byte) 0x81});
         assertThatThrownBy(() -> DesignFile.read(file())).isInstanceOfSatisfying(UnusableFileException.class, unusable ->
                 assertThat(unusable.problems()).extracting(FileProblem::toString)
-                        .containsExactly("Line 2: This byte is not valid UTF-8. Save the file as UTF-8, for example with iconv -f WINDOWS-1252 -t UTF-8."));
-        Files.write(file(), new byte[] {'a', '\n', 'b', (byte) 0xc3});
+                        .containsExactly("Line 2: A byte in this line is not valid UTF-8. "
+                                + "Retype the character, or save the file as UTF-8."));
+        Files.write(file(), new byte[] {(byte) 0xc3, (byte) 0xbc, '\n', 'b', (byte) 0xc3});
         assertThatThrownBy(() -> DesignFile.read(file())).isInstanceOf(UnusableFileException.class).hasMessageContaining("not valid UTF-8");
     }
 

@@ -119,4 +119,37 @@ class OutputFilesTest {
             assertThatIOException().isThrownBy(() -> outputs().writeText(file(), "one")).withMessageContaining("not a regular file");
         }
     }
+
+    @Test
+    void aWriteByAnotherProgramDuringTheSaveStays() throws IOException {
+        Files.writeString(file(), "design");
+        AtomicWrite.Backup disturbed = target -> DesignFile.plainBackup(Files.writeString(target, "theirs!"));
+
+        assertThatIOException().isThrownBy(() -> AtomicWrite.write(file(), new byte[] {'x'}, disturbed))
+                .withMessageContaining("out was changed by another program, so nothing was written");
+
+        assertThat(contents()).isEqualTo(Map.of("out", "theirs!"));
+    }
+
+    @Test
+    void aFileThatIsNoLongerAsItWasReadStays() throws IOException {
+        Files.writeString(file(), "theirs");
+
+        assertThatIOException().isThrownBy(() -> outputs().expecting(_ -> false).saveDesign(file(), "mine"))
+                .withMessageContaining("was changed by another program");
+
+        assertThat(contents()).isEqualTo(Map.of("out", "theirs"));
+    }
+
+    @Test
+    void theTemporaryFileOfAKilledProcessIsRemoved() throws IOException {
+        String ofRunningProcess = ".quorate-%s-1f.tmp".formatted(ProcessHandle.current().pid());
+        for (String name : new String[] {".quorate-999999999-1f.tmp", ofRunningProcess, ".out.1f.tmp"}) {
+            Files.createFile(folder.resolve(name));
+        }
+
+        outputs().writeText(file(), "one");
+
+        assertThat(contents()).containsOnlyKeys("out", ofRunningProcess, ".out.1f.tmp");
+    }
 }

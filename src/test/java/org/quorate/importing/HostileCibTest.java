@@ -211,13 +211,15 @@ class HostileCibTest {
     }
 
     static Stream<Arguments> bytes() {
-        String notUtf8 = "Line 1: This byte is not valid UTF-8. Save the file as UTF-8, for example with iconv -f WINDOWS-1252 -t UTF-8.";
+        String notUtf8 = "Line 1: A byte in this line is not valid UTF-8. Retype the character, or save the file as UTF-8.";
         return Stream.of(Arguments.of("UTF-32", encoded("<cib/>", Charset.forName("UTF-32BE")), NEITHER),
                 Arguments.of("EBCDIC", encoded("<cib/>", Charset.forName("IBM1047")), NEITHER),
-                Arguments.of("an overlong slash", new byte[] {'<', (byte) 0xc0, (byte) 0xaf}, notUtf8),
-                Arguments.of("half a character at the end", new byte[] {'<', 'c', 'i', 'b', '/', '>', (byte) 0xe2, (byte) 0x82}, notUtf8),
-                Arguments.of("a surrogate in UTF-8", new byte[] {'<', 'c', 'i', 'b', ' ', 'a', '=', '"', (byte) 0xed, (byte) 0xa0, (byte) 0x80}, notUtf8),
-                Arguments.of("a byte that no UTF-8 has", new byte[] {'<', 'c', 'i', 'b', (byte) 0xff}, notUtf8),
+                Arguments.of("an overlong slash", new byte[] {(byte) 0xc3, (byte) 0xbc, '<', (byte) 0xc0, (byte) 0xaf}, notUtf8),
+                Arguments.of("half a character at the end",
+                        new byte[] {(byte) 0xc3, (byte) 0xbc, '<', 'c', 'i', 'b', '/', '>', (byte) 0xe2, (byte) 0x82}, notUtf8),
+                Arguments.of("a surrogate in UTF-8",
+                        new byte[] {(byte) 0xc3, (byte) 0xbc, '<', 'c', 'i', 'b', ' ', 'a', '=', '"', (byte) 0xed, (byte) 0xa0, (byte) 0x80}, notUtf8),
+                Arguments.of("a byte that no UTF-8 has", new byte[] {(byte) 0xc3, (byte) 0xbc, '<', 'c', 'i', 'b', (byte) 0xff}, notUtf8),
                 Arguments.of("gzip", gzip("<cib/>"), "The file is compressed with gzip; unpack it first."),
                 Arguments.of("bzip2", encoded("BZh91AY&SY", StandardCharsets.US_ASCII), "The file is compressed with bzip2; unpack it first."),
                 Arguments.of("xz", new byte[] {(byte) 0xfd, '7', 'z', 'X', 'Z', 0}, "The file is compressed with xz; unpack it first."),

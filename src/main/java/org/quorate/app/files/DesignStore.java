@@ -208,7 +208,9 @@ public final class DesignStore {
             throw new IOException("%s was not saved because Quorate could not open it again: %s This is a bug in Quorate. Undo the edit that caused it and save again."
                     .formatted(file.getFileName(), broken.problems().getFirst().message()), broken);
         }
-        OutputFiles files = Places.ofUser().outputFiles();
+        Optional<FileState> read = state.filter(_ -> isKeptIn(file));
+        OutputFiles files = Places.ofUser().outputFiles()
+                .expecting(target -> read.isEmpty() || FileState.of(target).map(read.get()::hasContentOf).orElse(true));
         return isOwn(file) ? files.saveOwnDesign(file, text) : files.saveDesign(file, text);
     }
 

@@ -5,7 +5,6 @@ import java.io.Reader;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
@@ -18,6 +17,7 @@ import javafx.scene.input.KeyCodeCombination;
 import javafx.scene.input.KeyCombination;
 import org.quorate.app.action.Command;
 import org.quorate.app.widget.theme.Theme;
+import org.quorate.designfile.AtomicWrite;
 
 /// The settings in a file. What cannot be read has its default: settings never keep the program from starting.
 public final class SettingsFile {
@@ -121,8 +121,6 @@ public final class SettingsFile {
         StringWriter text = new StringWriter();
         properties.store(text, null);
         Files.createDirectories(file.toAbsolutePath().getParent());
-        Path fresh = file.resolveSibling(file.getFileName() + ".tmp");
-        Files.writeString(fresh, text.toString());
-        Files.move(fresh, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
+        AtomicWrite.replace(file, text.toString());
     }
 }

@@ -4,11 +4,11 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.quorate.designfile.AtomicWrite;
 import org.quorate.finding.Severity;
 import org.quorate.model.Design;
 import org.quorate.rules.CheckResult;
@@ -46,9 +46,7 @@ public final class Portraits {
             List<String> lines = new ArrayList<>(List.of(time + " " + errors + " " + warnings));
             lines.addAll(Miniature.of(design).lines());
             Files.createDirectories(folder);
-            Path fresh = Files.createTempFile(folder, "portrait", ".tmp");
-            Files.write(fresh, lines);
-            Files.move(fresh, place(file), StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
+            AtomicWrite.replace(place(file), String.join("\n", lines) + "\n");
         } catch (IOException notKept) {
             System.getLogger(Portraits.class.getName()).log(System.Logger.Level.WARNING,
                     "Could not save a thumbnail of " + file + ": " + notKept.getMessage());

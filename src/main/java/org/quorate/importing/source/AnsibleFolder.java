@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.quorate.designfile.DesignFile;
+import org.quorate.designfile.TextEncoding;
 import org.quorate.finding.FileProblem;
 import org.quorate.finding.Severity;
 import org.quorate.finding.UnusableFileException;
@@ -86,7 +87,7 @@ final class AnsibleFolder {
         }
     }
 
-    private static Optional<NamedText> inventoryIn(Path path) throws IOException {
+    private Optional<NamedText> inventoryIn(Path path) throws IOException {
         try {
             return Files.isRegularFile(path) ? Optional.of(new NamedText(FileNames.of(path), text(path)))
                     .filter(file -> InventoryText.is(file.text()) || HaClusterVariables.isDocument(file.text())) : Optional.empty();
@@ -201,11 +202,13 @@ final class AnsibleFolder {
         return FileNames.of(path.getFileName());
     }
 
-    private static String text(Path file) throws IOException, UnusableFileException {
+    private String text(Path file) throws IOException, UnusableFileException {
         if (Files.size(file) > Source.MAX_BYTES) {
             throw Source.tooLarge(FileNames.of(file));
         }
-        return DesignFile.decode(FileNames.of(file), Files.readAllBytes(file)).text();
+        TextEncoding.Decoded decoded = DesignFile.decode(FileNames.of(file), Files.readAllBytes(file));
+        decoded.notes().forEach(note -> told.add(note.in(FileNames.of(file))));
+        return decoded.text();
     }
 
     private void warn(Path path, String message) {

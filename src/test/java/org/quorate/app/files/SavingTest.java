@@ -1,6 +1,7 @@
 package org.quorate.app.files;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,6 +62,18 @@ class SavingTest {
         window.run(Command.SAVE);
         assertThat(file.resolveSibling("three-node.yaml.1.bak")).hasContent("mine");
         assertThat(window.labels(".note .label")).anyMatch(text -> text.contains("three-node.yaml.1.bak"));
+    }
+
+    @Test
+    void aWriteByAnotherProgramAfterTheWindowsCheckStays(@TempDir Path folder) throws Exception {
+        Path file = folder.resolve("a.yaml");
+        DesignStore store = new DesignStore(new DesignSession(Design.EMPTY, InstantSource.system()));
+        store.save(file);
+        Files.writeString(file, "theirs");
+
+        assertThatIOException().isThrownBy(() -> store.save(file)).withMessageContaining("was changed by another program");
+
+        assertThat(file).hasContent("theirs");
     }
 
     @Test

@@ -95,8 +95,9 @@ class SourceTest {
 
     @Test
     void whatIsNoTextIsRefused() {
-        assertThatThrownBy(() -> read(new byte[] {'#', (byte) 0xc3, (byte) 0xc3, '\n'})).isInstanceOf(UnusableFileException.class)
-                .hasMessageContaining("Line 1: This byte is not valid UTF-8");
+        assertThatThrownBy(() -> read(new byte[] {'#', (byte) 0xc3, (byte) 0xbc, (byte) 0xc3, '\n'})).isInstanceOf(
+                UnusableFileException.class)
+                .hasMessageContaining("Line 1: A byte in this line is not valid UTF-8");
         assertThatThrownBy(() -> read(new byte[] {0x1f, (byte) 0x8b, 8, 0})).isInstanceOf(UnusableFileException.class)
                 .hasMessageContaining("is damaged or incomplete");
     }

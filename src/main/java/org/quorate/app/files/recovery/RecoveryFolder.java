@@ -3,7 +3,6 @@ package org.quorate.app.files.recovery;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -13,6 +12,7 @@ import java.util.Optional;
 import java.util.Properties;
 import org.quorate.app.files.FileState;
 import org.quorate.app.files.Run;
+import org.quorate.designfile.AtomicWrite;
 import org.quorate.designfile.DesignFile;
 import org.quorate.designfile.DesignText;
 import org.quorate.designfile.RecoveryNote;
@@ -51,8 +51,8 @@ public final class RecoveryFolder {
         for (int i = 0; i < changes.size(); i++) {
             about.setProperty("change." + i, changes.get(i));
         }
-        replace(RecoveryNote.file(folder, id), new RecoveryNote(id, original, about).text());
-        replace(folder.resolve(id + DESIGN), DesignText.print(design, Comments.NONE));
+        AtomicWrite.replace(RecoveryNote.file(folder, id), new RecoveryNote(id, original, about).text());
+        AtomicWrite.replace(folder.resolve(id + DESIGN), DesignText.print(design, Comments.NONE));
     }
 
     void delete(String id) throws IOException {
@@ -136,11 +136,5 @@ public final class RecoveryFolder {
         if (folder.getFileSystem().supportedFileAttributeViews().contains("posix")) {
             Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
         }
-    }
-
-    private static void replace(Path file, String text) throws IOException {
-        Path fresh = file.resolveSibling("." + file.getFileName() + ".tmp");
-        Files.writeString(fresh, text);
-        Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }
 }

@@ -6,11 +6,11 @@ import java.net.URI;
 import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Objects;
 import javafx.scene.text.Font;
 import org.kordamp.ikonli.IkonResolverProvider;
+import org.quorate.designfile.AtomicWrite;
 import org.quorate.profile.Places;
 
 /// Makes the fonts that come with the program known to JavaFX, so that the window looks the same on every machine.
@@ -67,12 +67,8 @@ public final class Fonts {
 
     private static void unpack(URL resource, Path copy) throws IOException {
         Files.createDirectories(copy.getParent());
-        Path fresh = Files.createTempFile(copy.getParent(), "font", ".tmp");
         try (InputStream in = resource.openStream()) {
-            Files.copy(in, fresh, StandardCopyOption.REPLACE_EXISTING);
-            Files.move(fresh, copy, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        } finally {
-            Files.deleteIfExists(fresh);
+            AtomicWrite.replace(copy, in.readAllBytes());
         }
     }
 }
