@@ -112,7 +112,8 @@ final class DocumentForms {
             Field.optional("validateWith", Forms.TEXT, "The schema of an imported CIB (validate-with). Default: the schema of the target version."),
             Field.texts("cibAttributes", "Other attributes of an imported `<cib>` element."),
             Field.list("sections", Forms.TEXT, "The sections of an imported CIB, if they differ from the usual sections or order."),
-            Field.list("unknown", Forms.word(ClusterPart.class), "The parts of the cluster that were missing from the import. Rules that need them are skipped."),
+            Field.list("unknown", Forms.word(ClusterPart.class),
+                    "The parts of the cluster that were missing from the import. Rules that need them are skipped."),
             Field.withDefault("corosync", COROSYNC, Corosync.DEFAULT, "The Corosync options."),
             list("quorumDevices", NodeForms.QUORUM_DEVICE, "The quorum device. Only one is used."),
             Field.optional("sbd", SBD, "The SBD settings."),
@@ -155,7 +156,8 @@ final class DocumentForms {
     static final RecordForm<Settings> SETTINGS = RecordForm.of(Settings.class, "settings", "The settings for checking the design.",
             Field.withDefault("waivers", Forms.lines(WAIVER), List.of(), "The accepted findings."),
             Field.texts("severities", "Severity overrides: maps rule IDs to `error`, `warning`, `info` or `off`."),
-            Field.optional("profile", Forms.TEXT, "The file with custom rules and severities, relative to the folder of the design.")).inLines();
+            Field.optional("profile", Forms.TEXT, "The file with custom rules and severities, relative to the folder of the design."))
+            .inLines();
 
     /// Editors begin a new file with the newest.
     private static final Form<Integer> VERSION =

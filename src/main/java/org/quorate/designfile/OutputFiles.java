@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 
 /// Writes exports, designs and other results without losing the user's files.
 ///
@@ -61,25 +60,12 @@ public final class OutputFiles {
 
     /// Saves a design, and keeps the byte order mark of its file. A file that already has this text is not touched.
     public Optional<String> saveDesign(Path file, String design) throws IOException {
-        return save(file, design, target -> DesignFile.backup(target, design));
-    }
-
-    /// The same for a file that the running program has created. No older release needs it, so a newer format keeps no copy for good.
-    public Optional<String> saveOwnDesign(Path file, String design) throws IOException {
-        return save(file, design, DesignFile::plainBackup);
-    }
-
-    private Optional<String> save(Path file, String design, UnaryOperator<Path> backupOf) throws IOException {
         String text = DesignFile.withByteOrderMarkOf(file, design);
-        return DesignFile.holds(file, text.getBytes(StandardCharsets.UTF_8)) ? Optional.empty() : rewrite(file, text, backupOf);
+        return DesignFile.holds(file, text.getBytes(StandardCharsets.UTF_8)) ? Optional.empty() : rewrite(file, text);
     }
 
     /// Writes the new version of a file that the user edits. The old version becomes `NAME.bak`, whoever wrote it.
     public Optional<String> rewrite(Path file, String text) throws IOException {
-        return rewrite(file, text, target -> DesignFile.backup(target, text));
-    }
-
-    private Optional<String> rewrite(Path file, String text, UnaryOperator<Path> backupOf) throws IOException {
         List<String> messages = new ArrayList<>();
         AtomicWrite.write(file, text.getBytes(StandardCharsets.UTF_8), target -> {
             if (!isAsRead.test(target)) {
@@ -91,7 +77,7 @@ public final class OutputFiles {
                 messages.add("Converted %s from Windows-1252 to UTF-8. Check that accented letters are correct. A copy is kept as %s."
                         .formatted(target.getFileName(), shown(file, numberedCopy(target, target))));
             }
-            Path backup = backupOf.apply(target);
+            Path backup = DesignFile.backup(target, text);
             boolean isRecorded = checksums.addBackup(file, old);
             // without records, each save would keep another copy
             if (isRecorded || isFirstCopy) {

@@ -81,7 +81,8 @@ final class PhysicalForms {
             Field.required("purpose", Forms.word(Network.Purpose.class), "The purpose of the network. The cluster network carries Corosync traffic."),
             Field.optional("subnet", Forms.TEXT, "The addresses, in CIDR form: 10.0.0.0/24."),
             Field.flag("bonded", "Whether hosts connect through bonded interfaces on two switches."),
-            Field.list("openPorts", Forms.TEXT, "The ports that firewalls allow on this network: 5405/udp, 5405-5412/udp, high-availability. Unknown if omitted."));
+            Field.list("openPorts", Forms.TEXT,
+                    "The ports that firewalls allow on this network: 5405/udp, 5405-5412/udp, high-availability. Unknown if omitted."));
 
     static final RecordForm<Switch> SWITCH = RecordForm.element(Switch.class, "name", "A network switch.",
             Field.optional("place", PLACE, "The rack or site where the object is located."),
@@ -125,7 +126,8 @@ final class PhysicalForms {
             Field.list("users", Forms.reference(Machine.class), "The hosts and virtual machines that can access the volume. Default: all."),
             Field.list("mirrors", another(SharedStorage.class, "The volume is already on %s. List only other storage in mirrors."),
                     "The other storages that hold a copy of the volume. Any reachable copy serves."),
-            Field.optional("witness", Forms.reference(Site.class), "The site of the mirror's witness (mediator or tiebreaker). Unknown if omitted."));
+            Field.optional("witness", Forms.reference(Site.class),
+                    "The site of the mirror's witness (mediator or tiebreaker). Unknown if omitted."));
 
     static final RecordForm<SharedStorage> STORAGE = RecordForm.element(SharedStorage.class, "name", "Storage that several hosts share.",
             Field.optional("place", Forms.reference(Rack.class, Site.class, Machine.class),

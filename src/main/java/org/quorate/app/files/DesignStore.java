@@ -36,8 +36,6 @@ public final class DesignStore {
     private Runnable positionSource = () -> { };
     private FollowingDevices devices = FollowingDevices.NONE;
     private Optional<FileState> state = Optional.empty();
-    /// The last save of a file that this window has created, as long as nobody else has written it.
-    private Optional<FileState> created = Optional.empty();
     private Optional<Found> found = Optional.empty();
     private volatile Optional<Topology> openedCib = Optional.empty();
     private final List<Merge> merges = new ArrayList<>();
@@ -173,21 +171,15 @@ public final class DesignStore {
     /// @throws IOException with a sentence for users; file and session are as they were
     public Optional<String> save(Path file) throws IOException {
         savingListeners.forEach(Runnable::run);
-        boolean isCreated = !isKeptIn(file) || isOwn(file);
         Optional<String> kept = saveCopy(file);
         if (!isKeptIn(file)) {
             merges.clear();
         }
         path = Optional.of(file);
         state = FileState.of(file);
-        created = state.filter(_ -> isCreated);
         session.markSaved();
         listeners.forEach(Runnable::run);
         return kept;
-    }
-
-    private boolean isOwn(Path file) {
-        return isKeptIn(file) && created.flatMap(known -> FileState.of(file).filter(known::hasContentOf)).isPresent();
     }
 
     /// Whether this is the design's file, however it is spelled.
@@ -211,7 +203,7 @@ public final class DesignStore {
         Optional<FileState> read = state.filter(_ -> isKeptIn(file));
         OutputFiles files = Places.ofUser().outputFiles()
                 .expecting(target -> read.isEmpty() || FileState.of(target).map(read.get()::hasContentOf).orElse(true));
-        return isOwn(file) ? files.saveOwnDesign(file, text) : files.saveDesign(file, text);
+        return files.saveDesign(file, text);
     }
 
     /// The present design as a file of its own would hold it.

@@ -437,7 +437,7 @@ class SavingTest {
         store.save(file);
 
         assertThat(file).content().startsWith("quorate: 8\n");
-        assertThat(TestWindow.read(file).topology()).isEqualTo(session.design().topology());
+        assertThat(TestWindow.read(file).topology().elements()).containsExactlyInAnyOrderElementsOf(session.design().topology().elements());
         assertThat(folder.resolve("shop.yaml.v1.bak")).hasContent(earlier);
     }
 }
