@@ -63,10 +63,6 @@ public record SharedStorage(ElementId id, String name, Optional<ElementId> place
         return new SharedStorage(id, name, place, protocol, newLuns, supplies, ports);
     }
 
-    public SharedStorage withoutMirrors() {
-        return withLuns(luns.stream().map(lun -> lun.withMirrors(List.of())).toList());
-    }
-
     public SharedStorage withPorts(List<Port> newPorts) {
         return new SharedStorage(id, name, place, protocol, luns, supplies, newPorts);
     }

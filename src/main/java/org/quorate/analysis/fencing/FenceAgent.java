@@ -55,13 +55,6 @@ public enum FenceAgent {
         return AgentDescriptions.bundled().describe(AgentName.stonith(type)).byDefault();
     }
 
-    /// Whether an agent knows only the virtual machines of one hypervisor.
-    ///
-    /// @param type the agent's name
-    public static boolean isLocalToHypervisor(String type) {
-        return bundled(type).is(AgentTrait.ONE_HYPERVISOR);
-    }
-
     /// Whether an agent cuts its target off from storage by reservations, so that the target itself must get its access
     /// back (unfencing).
     ///

@@ -12,15 +12,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.agents.AdvisedOperations;
 import org.quorate.agents.AgentCatalogue;
-import org.quorate.agents.AgentDescriptions;
 import org.quorate.agents.AgentMetadata;
-import org.quorate.agents.AgentTime;
 import org.quorate.analysis.expressions.RuleContext;
 import org.quorate.analysis.expressions.RuleEvaluator;
 import org.quorate.analysis.expressions.RuleEvaluator.Result;
 import org.quorate.analysis.hardware.Platform;
 import org.quorate.analysis.values.Durations;
-import org.quorate.analysis.values.TimedStep;
 import org.quorate.model.AgentName;
 import org.quorate.model.CibBoolean;
 import org.quorate.model.Nv;
@@ -91,22 +88,6 @@ public final class Actions {
     public Optional<String> ignoresLostConnection(Primitive primitive) {
         return Stream.of(primitive).filter(Primitive::isRemoteConnection).flatMap(Actions::monitors).findFirst().flatMap(this::onFail)
                 .map(value -> value.toLowerCase(Locale.ROOT)).filter(value -> value.equals("block") || value.equals("ignore"));
-    }
-
-    /// What an agent waits at each stop, however little there is to do, in milliseconds: an NFS export can wait until its clients' leases
-    /// have expired.
-    ///
-    /// Source: resource-agents heartbeat/exportfs (`wait_for_leasetime`); Linux fs/nfsd/nfssvc.c (`nfsd4_lease`)
-    public static long waitAtStop(Primitive primitive) {
-        return AgentTime.of(AgentDescriptions.bundled().of(primitive), "stop").filter(time -> !time.isEstimate()).map(AgentTime::millis)
-                .orElse(0L);
-    }
-
-    /// Whether the agent waits longer at each stop than the stop may take.
-    public boolean neverStops(Primitive primitive) {
-        long wait = waitAtStop(primitive);
-        return wait > 0 && timeout(primitive, "stop")
-                .filter(given -> new TimedStep(wait, TimedStep.Basis.STATED, "its agent", given, "stop timeout").timesOut()).isPresent();
     }
 
     private static Result applies(NvSet set, AgentName agent, Operation action) {

@@ -28,7 +28,7 @@ import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.fencing.FencingPlan;
 import org.quorate.text.Count;
 
-/// Answers "Can this node be fenced?" for every picture, table, report and comparison. [Facts#fencingMatrix()] shows a device that fails
+/// Answers "Can this node be fenced?" for every picture, table, report and comparison. [FencingMatrix#of] shows a device that fails
 /// with its target as a mere condition. Here, a node counts only if it is fenced after its own failure, as in the goals.
 public final class NodeFenceability {
 
