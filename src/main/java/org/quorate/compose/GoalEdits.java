@@ -43,8 +43,8 @@ public record GoalEdits(Facts facts) {
             Intentions edited = new Intentions(survive, failOver, liveMigration, siteFailOver, old.guestMemory(), old.guestCpus(),
                     old.headroomNodes(), old.headroomRacks());
             return edited.equals(old) ? design
-                    : design.withTopology(new Topology(topology.elements(), topology.cluster(), edited, topology.ownAgents(), topology
-                            .target()));
+                    : design.withTopology(new Topology(topology.elements(), topology.cluster(), edited, topology.ownAgents(),
+                            topology.target()));
         });
     }
 

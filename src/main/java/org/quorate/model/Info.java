@@ -31,13 +31,4 @@ public record Info(String title, String author, String revision, String notes, L
     public List<String> outside() {
         return tasks().stream().map(OutsideTask::text).toList();
     }
-
-    /// Replaces the tasks. A task that the design already has keeps its time; a new one is due before the deployment.
-    public Info withOutside(List<String> texts) {
-        return withTasks(texts.stream().map(this::taskWithText).toList());
-    }
-
-    private OutsideTask taskWithText(String text) {
-        return listedTasks.stream().filter(task -> task.text().equals(text)).findFirst().orElse(OutsideTask.before(text));
-    }
 }

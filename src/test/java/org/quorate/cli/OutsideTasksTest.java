@@ -10,9 +10,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.quorate.designfile.DesignText;
-import org.quorate.finding.UnusableFileException;
-import org.quorate.model.Design;
 
 class OutsideTasksTest {
 
@@ -75,11 +72,5 @@ class OutsideTasksTest {
     void newListsTheTasksInOrder() {
         assertThat(CommandsTest.run("new", "--template", "ensa2", "--set", "platform=gcp", "-o", folder.resolve("new").toString()).err())
                 .containsSubsequence("Before the deployment", "my-project", "/sapmnt", "Between stages", "sapping", "After", "sleep 60");
-    }
-
-    @Test
-    void settingTheSameSentencesKeepsTheirTimes() throws UnusableFileException {
-        Design design = DesignText.parse("design", DESIGN).design();
-        assertThat(design.info().withOutside(design.info().outside()).tasks()).isEqualTo(design.info().tasks());
     }
 }

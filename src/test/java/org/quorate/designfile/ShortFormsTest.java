@@ -171,8 +171,8 @@ class ShortFormsTest {
                   fencing: {by: [watchdog]}
                 """);
         String saved =
-                DesignText.write(old.design().withInfo(new Info("shop", "", "", "", List.of(), Optional.empty(), Optional.empty())), old
-                        .comments());
+                DesignText.write(old.design().withInfo(new Info("shop", "", "", "", List.of(), Optional.empty(), Optional.empty())),
+                        old.comments());
         for (String text : List.of(DesignText.format(old), saved)) {
             assertThat(text).startsWith("quorate: 8").contains("fencing:").doesNotContain("fence_watchdog");
             assertThat(design(text).topology()).isEqualTo(old.design().topology());

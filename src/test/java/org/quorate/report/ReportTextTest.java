@@ -272,8 +272,8 @@ class ReportTextTest {
                 Importer.into(design, Importer.read(List.of(new NamedText("crm", "property stonith-enabled=false\n")), false)).design();
 
         assertThat(text(
-                ReportText.html(review(design).since(found, Optional.of(found), List.of("case.tgz"), new Checker(RuleCatalogue
-                        .standard())))))
+                ReportText.html(review(design)
+                        .since(found, Optional.of(found), List.of("case.tgz"), new Checker(RuleCatalogue.standard())))))
                 .contains("after the next steps", "Apply the changes.", "As found in case.tgz, the cluster has 1 error",
                         "network interfaces of node2 and node3 are unknown", "192.0.2.11198.51.100.11");
     }
@@ -431,8 +431,8 @@ class ReportTextTest {
         String sticky = PAIR.formatted("b") + "rsc_defaults resource-stickiness=100\n";
         Review fresh = review(imported(sticky));
         String other = "a".equals(fresh.whatIf().running().placement().get("web")) ? "b" : "a";
-        Review changed = fresh.since(imported(sticky + "location cli-prefer-web web inf: " + other + "\n"), new Checker(RuleCatalogue
-                .standard()));
+        Review changed = fresh.since(imported(sticky + "location cli-prefer-web web inf: " + other + "\n"),
+                new Checker(RuleCatalogue.standard()));
 
         assertThat(changed.whatIf().running().placement()).as("as in window and command").isEqualTo(fresh.whatIf().running().placement());
         assertThat(text(ReportText.html(changed))).contains("the cluster runs web on " + other + ". For that placement, the order is")

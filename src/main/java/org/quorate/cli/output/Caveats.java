@@ -34,8 +34,8 @@ public record Caveats(Optional<String> refusal, List<Finding> doubts, List<Gap> 
     /// @param doubts from [#seek]
     public static Caveats of(Optional<Beginning> start, CompletableFuture<List<Finding>> doubts, WhatIf whatIf, List<Outcome> outcomes) {
         Optional<String> refusal = whatIf.refusal();
-        List<Finding> relevant = refusal.isPresent() ? List.of() : Doubts.about(outcomes, doubts.join(), RuleCatalogue.standard(), whatIf
-                .facts());
+        List<Finding> relevant = refusal.isPresent() ? List.of()
+                : Doubts.about(outcomes, doubts.join(), RuleCatalogue.standard(), whatIf.facts());
         return new Caveats(refusal, relevant, whatIf.gaps(outcomes), start, Services.of(whatIf.facts()).unmanaged());
     }
 

@@ -88,8 +88,8 @@ public final class PeerNode {
         Design placed = withEligibility(original.next(fenced), node, pinned);
 
         List<Assumed> assumed = new ArrayList<>(complete.assumed());
-        addresses(copied, node, host).forEach(address -> assumed.add(new Assumed("address of " + node.name(), address, List.of(node
-                .name()))));
+        addresses(copied, node, host)
+                .forEach(address -> assumed.add(new Assumed("address of " + node.name(), address, List.of(node.name()))));
         assumed.addAll(cords.assumed());
         assumed.addAll(fencing.assumed());
         String kind = node.kind().term();

@@ -50,8 +50,8 @@ public final class SwitchWriter {
         Optional<Rack> rack = rackName.flatMap(CellValues::text).map(each -> rack(each, siteName))
                 .or(() -> inventory.find(device.place(), Rack.class));
         Optional<ElementId> site =
-                siteName.flatMap(CellValues::text).map(each -> inventory.provide(Site.class, each, id -> new Site(id, each, Optional
-                        .empty())).id());
+                siteName.flatMap(CellValues::text)
+                        .map(each -> inventory.provide(Site.class, each, id -> new Site(id, each, Optional.empty())).id());
         if (rack.isPresent() && site.isPresent()) {
             CellValues.require(rack.get().site().isEmpty() || rack.get().site().equals(site),
                     "The rack of this switch is in another site. Correct the rack or the site.");

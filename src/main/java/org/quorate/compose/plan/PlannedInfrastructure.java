@@ -99,8 +99,8 @@ final class PlannedInfrastructure {
         List<ElementId> mirrors =
                 wanted.storage() == Infrastructure.Storage.MIRRORED ? List.of(fresh.id(SharedStorage.class, "san-2")) : List.of();
         String volume = guests.isEmpty() ? "data" : "vm-disks";
-        addArray(first, 0, List.of(new SharedStorage.Lun(volume, Optional.empty(), Optional.empty(), List.of(), mirrors, Optional
-                .empty())));
+        addArray(first, 0, List.of(new SharedStorage.Lun(volume, Optional.empty(), Optional.empty(), List.of(), mirrors,
+                Optional.empty())));
         mirrors.forEach(mirror -> addArray(mirror, 1, List.of()));
         guests.forEach(vm -> put(vm.withStorage(List.of(first))));
     }

@@ -17,8 +17,8 @@ record Slip(Place place, String message) {
     /// A no-break space where YAML needs a space, at the start of a text without quotes.
     static Optional<Slip> noBreakSpace(String text, Place place) {
         return text.indexOf('\u00A0') < 0 || !NO_BREAK.matcher(text).lookingAt() ? Optional.empty()
-                : Optional.of(new Slip(place, "Line %d has a no-break space (U+00A0). Replace it with a normal space.".formatted(place
-                        .line())));
+                : Optional.of(new Slip(place,
+                        "Line %d has a no-break space (U+00A0). Replace it with a normal space.".formatted(place.line())));
     }
 
     /// The same in the line of a syntax error, or in the last line with content above it.

@@ -50,8 +50,8 @@ public final class VolumeUse {
         return luns.stream().filter(lun -> lun.device().isEmpty() && lun.name().equals(last)).findFirst()
                 .map(lun -> replaced(luns, lun, withDevice(lun, device)))
                 .orElseGet(() -> Stream.concat(luns.stream(),
-                        Stream.of(new Lun(freeName(luns, last), Optional.of(device), Optional.empty(), List.of(), List.of(), Optional
-                                .empty()))).toList());
+                        Stream.of(new Lun(freeName(luns, last), Optional.of(device), Optional.empty(), List.of(), List.of(),
+                                Optional.empty()))).toList());
     }
 
     private static String freeName(List<Lun> luns, String wanted) {

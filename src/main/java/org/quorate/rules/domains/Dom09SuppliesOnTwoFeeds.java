@@ -71,7 +71,7 @@ final class Dom09SuppliesOnTwoFeeds extends BuiltInRule {
             String label = "Connect power supply %d of %s to %s".formatted(last + 1, host.name(), source.name());
             boolean hasOutlet = source instanceof Pdu && host.supplies().stream().anyMatch(supply -> supply.outlet().isPresent());
             Assumed outlet = new Assumed(Assumed.OUTLET, "a free one of " + source.name(), List.of(source.name()));
-        List<Assumed> assumed = hasOutlet ? List.of(outlet) : List.of();
+            List<Assumed> assumed = hasOutlet ? List.of(outlet) : List.of();
             return problem.fix(Edit.of(label, design -> design.topology().find(host.id(), Host.class)
                     .map(present -> new PowerCords(design, Facts.of(design.topology())).plug(present, last, source.id()).build())
                     .orElse(design)).assuming(assumed));

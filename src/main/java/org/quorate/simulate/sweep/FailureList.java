@@ -133,8 +133,8 @@ public final class FailureList {
     }
 
     private void addWithoutKind(Stream<Part> parts) {
-        parts.filter(part -> FaultTree.of(facts).number(part).isPresent()).forEachOrdered(part -> kinds.putIfAbsent(part, Optional
-                .empty()));
+        parts.filter(part -> FaultTree.of(facts).number(part).isPresent())
+                .forEachOrdered(part -> kinds.putIfAbsent(part, Optional.empty()));
     }
 
     private Stream<Part> whole(Class<? extends Element> type) {

@@ -45,8 +45,8 @@ public final class Setups {
                     Stream.of(1, 2).map(each -> new PowerSupply(Optional.of(Designs.id("pdu-" + rack + each)), Optional.empty())).toList();
             designs.place("host" + number, "rack-" + rack).change(Host.class, "host" + number,
                     host -> host.withSupplies(supplies)
-                            .withController(Optional.of(new ManagementController(Optional.empty(), port, Optional.empty(), Optional
-                                    .empty()))));
+                            .withController(Optional.of(new ManagementController(Optional.empty(), port, Optional.empty(),
+                                    Optional.empty()))));
         }
         return designs;
     }

@@ -27,8 +27,8 @@ class UnknownFactsTest {
     private static Designs mounting(String device) {
         return Designs.cluster().nodes(3).fenceEach().resource("fs", "ocf:heartbeat:Filesystem").param("fs", "device", device)
                 .with(new SharedStorage(Designs.id("san"), "san", Optional.empty(), Optional.empty(),
-                        List.of(new SharedStorage.Lun("lun", Optional.of("/dev/a"), Optional.empty(), List.of(), List.of(), Optional
-                                .empty())), List.of(), List.of()));
+                        List.of(new SharedStorage.Lun("lun", Optional.of("/dev/a"), Optional.empty(), List.of(), List.of(),
+                                Optional.empty())), List.of(), List.of()));
     }
 
     @Test

@@ -196,8 +196,8 @@ class ReplicationTest {
 
     @Test
     void theReportStatesTheDataLoss() {
-        assertThat(ReportText.html(Review.of(Workloads.load("postgresql-paf"), "", Optional.empty(), new Checker(RuleCatalogue
-                .standard()))))
+        assertThat(ReportText.html(Review.of(Workloads.load("postgresql-paf"), "", Optional.empty(),
+                new Checker(RuleCatalogue.standard()))))
                 .contains(ReplicaRisk.COMMITS_MAY_BE_LOST.text("pgsqld", List.of("pg2")));
     }
 

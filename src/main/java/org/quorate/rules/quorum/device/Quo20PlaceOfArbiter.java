@@ -99,8 +99,8 @@ final class Quo20PlaceOfArbiter extends BuiltInRule {
     private static boolean allNodesReach(Facts facts, String address, Predicate<NetworkPath> isWanted) {
         List<Endpoint> qnetd = List.of(Endpoints.of(facts).at(address));
         return facts.nodes().clusterNodes().stream()
-                .map(node -> Routes.of(facts)
-                .of(new Flow(Flow.Purpose.QUORUM_DEVICE, address, Endpoints.of(facts).of(node), qnetd, List.of())))
+                .map(node -> new Flow(Flow.Purpose.QUORUM_DEVICE, address, Endpoints.of(facts).of(node), qnetd, List.of()))
+                .map(Routes.of(facts)::of)
                 .allMatch(route -> route.isOpen(FaultTree.of(facts).outage(List.of())) && route.paths().stream().anyMatch(isWanted));
     }
 

@@ -53,8 +53,8 @@ public final class RemotesAtRisk {
         diskReaders = facts.nodes().of(Node.Kind.REMOTE).filter(node -> !Flows.of(facts).sbdOfRemote(node).isEmpty()).toList();
         holders = alike(facts.nodes().clusterNodes().stream(), Endpoints.of(facts)::of);
         remotes = alike(facts.remotes().stream().filter(remote -> remote.node().kind() == Node.Kind.REMOTE),
-                remote -> Endpoints.of(facts).at(Endpoints.of(facts).of(remote.node()), remote.writtenAddress().orElse(remote.node()
-                        .name())))
+                remote -> Endpoints.of(facts)
+                        .at(Endpoints.of(facts).of(remote.node()), remote.writtenAddress().orElse(remote.node().name())))
                 .stream().map(this::group).toList();
     }
 

@@ -64,8 +64,8 @@ class ComparedTest {
 
     @Test
     void revertingToTheClusterCopiesNoState() throws IOException, UnusableFileException {
-        var comparison = Compared.of(opened("paf-running.xml"), Opened.fresh(Design.EMPTY, List.of()), new Checker(RuleCatalogue
-                .standard()))
+        var comparison = Compared.of(opened("paf-running.xml"), Opened.fresh(Design.EMPTY, List.of()),
+                new Checker(RuleCatalogue.standard()))
                 .comparison();
 
         Design reverted = comparison.takingBack(comparison.changes()).apply(Design.EMPTY);

@@ -55,8 +55,8 @@ class LinesTest {
         Design before = Designs.cluster().nodes(3).fence("fence-old", "fence_ipmilan", "n3").design();
         Design after = Designs.cluster().nodes(3).fence("fence-a", "fence_ipmilan", "n1").resource("web")
                 .fence("fence-b", "fence_ipmilan", "n2").resource("db").design();
-        Compared compared = Compared.of(Opened.fresh(before, List.of()), Opened.fresh(after, List.of()), new Checker(RuleCatalogue
-                .standard()));
+        Compared compared = Compared.of(Opened.fresh(before, List.of()), Opened.fresh(after, List.of()),
+                new Checker(RuleCatalogue.standard()));
 
         assertThat(new Lines(compared, Set.of(), true).byObject()).filteredOn(Line.Changed.class::isInstance)
                 .extracting(line -> ((Line.Changed) line).change().key().name())
@@ -110,8 +110,8 @@ class LinesTest {
     }
 
     private static void listsEveryValue(Design before, Design after) {
-        Compared compared = Compared.of(Opened.fresh(before, List.of()), Opened.fresh(after, List.of()), new Checker(RuleCatalogue
-                .standard()));
+        Compared compared = Compared.of(Opened.fresh(before, List.of()), Opened.fresh(after, List.of()),
+                new Checker(RuleCatalogue.standard()));
         assertThat(compared.comparison().changes()).hasSize(1);
         ObjectChange change = compared.comparison().changes().getFirst();
         assertThat(change.values()).hasSizeGreaterThan(2);

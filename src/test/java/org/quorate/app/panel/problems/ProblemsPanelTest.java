@@ -41,6 +41,7 @@ import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
 import org.quorate.model.OrderConstraint;
+import org.quorate.model.OutsideTask;
 import org.quorate.model.Primitive;
 import org.quorate.model.Topology;
 import org.quorate.model.Value;
@@ -455,7 +456,7 @@ class ProblemsPanelTest {
 
     @Test
     void theFootCountsOpenTasksAndRemovesThoseThatAreDone(TestWindow window) throws Exception {
-        window.open(Design.EMPTY.withInfo(Design.EMPTY.info().withOutside(List.of("Buy 1 switch."))));
+        window.open(Design.EMPTY.withInfo(Design.EMPTY.info().withTasks(List.of(OutsideTask.before("Buy 1 switch.")))));
         Frames.until(() -> window.lookup("#unjudged").query().isVisible());
         Hyperlink link = window.lookup("#open-tasks").queryAs(Hyperlink.class);
         assertThat(link.getText()).isEqualTo("1 open task");

@@ -38,8 +38,8 @@ final class AddressEvents {
                         .filter(flow -> flow.purpose() != Flow.Purpose.CLIENTS).forEach(flow -> add(flow, nodes));
             }
         });
-        facts.nodes().clusterNodes().stream().findFirst().flatMap(Flows.of(facts)::quorumDevice).ifPresent(flow -> add(flow, condition
-                .up()));
+        facts.nodes().clusterNodes().stream().findFirst().flatMap(Flows.of(facts)::quorumDevice)
+                .ifPresent(flow -> add(flow, condition.up()));
     }
 
     private void add(Flow flow, Set<String> nodes) {
