@@ -185,8 +185,8 @@ class SignOffTest {
         String waivers =
                 names.stream().limit(6).map("{rule: GOAL-01, object: %1$s, reason: The licence of %1$s is tied to its host}"::formatted)
                         .collect(Collectors.joining(", ", "settings: {waivers: [", "]}\n"));
-        Review review =
-                review(DesignText.print(designs.design(), Comments.NONE) + NETWORK + waivers);
+        String monitored = DesignText.print(designs.design(), Comments.NONE).replaceAll(" *operations: \\[]\n", "");
+        Review review = review(monitored + NETWORK + waivers);
 
         try (PDDocument pdf = Loader.loadPDF(ReportText.pdf(review))) {
             assertThat(firstPage(pdf)).contains("Not ready", "more rows follow", "Required decisions", "The licence of servicea");
