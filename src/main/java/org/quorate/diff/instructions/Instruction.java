@@ -67,7 +67,7 @@ record Instruction(String text, Set<ElementId> subjects, boolean isAddition, Set
 
     /// Whether it puts new objects into places, and has nothing to add.
     boolean isPlainInstallation() {
-        return step.isPresent() && sentences().equals(text + ".")
+        return step.flatMap(ManualStep::hardware).filter(work -> !work.hasDetails()).isPresent()
                 && hardware().allMatch(change -> change instanceof Added && PlaceTree.place(change.object()).isPresent());
     }
 

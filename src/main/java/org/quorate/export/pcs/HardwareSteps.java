@@ -158,20 +158,22 @@ public final class HardwareSteps {
         parts.forEach(work -> covered.add(work.change()));
         // Cables can join the racks, so they move together.
         boolean isTogether = isOfRack(alike.getFirst());
-        StringBuilder text = new StringBuilder(action(alike));
-        text.append(objects.size() > 1 && task.outage() != Outage.NONE && !isTogether ? ", one at a time." : ".").append(task.detail());
+        boolean isOneAtATime = objects.size() > 1 && task.outage() != Outage.NONE && !isTogether;
+        StringBuilder details = new StringBuilder(task.detail());
         Optional<String> caution = Optional.empty();
         if (task.outage() != Outage.NONE) {
             List<Element> running = objects.stream().<Element>flatMap(object -> earlier(object).stream()).toList();
             SafeShutdown.Precautions precautions = new SafeShutdown(before).around(running, task.outage() == Outage.POWERED_OFF,
                     isTogether);
-            text.append(precautions.sentences());
+            details.append(precautions.sentences());
             caution = precautions.caution();
         }
-        text.append(parts.isEmpty() ? "" : " During the move, while the power is off:");
-        Groups.of(parts, Work::task).forEach(part -> text.append(" %s.%s".formatted(action(part), part.getFirst().task().detail())));
-        return new ManualStep(task.stage().moment(), text.toString(), Optional.of(objects.getFirst().id()),
-                Optional.of(new ManualStep.Hardware(action(alike), List.copyOf(covered), task.outage() != Outage.NONE)), false,
+        details.append(parts.isEmpty() ? "" : " During the move, while the power is off:");
+        Groups.of(parts, Work::task).forEach(part -> details.append(" %s.%s".formatted(action(part), part.getFirst().task().detail())));
+        String text = action(alike) + (isOneAtATime ? ", one at a time." : ".") + details;
+        ManualStep.Hardware hardware = new ManualStep.Hardware(action(alike), List.copyOf(covered), task.outage() != Outage.NONE,
+                isOneAtATime || !details.isEmpty());
+        return new ManualStep(task.stage().moment(), text, Optional.of(objects.getFirst().id()), Optional.of(hardware), false,
                 Optional.empty(), caution);
     }
 
@@ -202,7 +204,7 @@ public final class HardwareSteps {
         String text = parts.stream().map(ManualStep::text).collect(Collectors.joining(" ", "Unless already done: ", ""));
         String action = parts.getFirst().hardware().orElseThrow().action();
         return new ManualStep(Moment.BEFORE, text, parts.getFirst().element(),
-                Optional.of(new ManualStep.Hardware(action, works.stream().map(Work::change).toList(), false)), false);
+                Optional.of(new ManualStep.Hardware(action, works.stream().map(Work::change).toList(), false, true)), false);
     }
 
     /// The move of the quorum device is among the hardware changes.

@@ -22,7 +22,8 @@ public record ManualStep(Moment moment, String text, Optional<ElementId> element
 
     /// @param action the start of the text, without the procedure and without a full stop
     /// @param causesOutage whether equipment is disconnected or powered off meanwhile
-    public record Hardware(String action, List<HardwareChange> changes, boolean causesOutage) {}
+    /// @param hasDetails whether the text says more than the action
+    public record Hardware(String action, List<HardwareChange> changes, boolean causesOutage, boolean hasDetails) {}
 
     ManualStep(Moment moment, String text, Optional<ElementId> element, Optional<Hardware> hardware, boolean isOfStop) {
         this(moment, text, element, hardware, isOfStop, Optional.empty(), Optional.empty());

@@ -89,7 +89,8 @@ public record Fenceability(FencingMatrix matrix, List<NodeFenceability> nodes, L
                 .filter(verdict -> verdict.kind() == Verdict.Kind.CONDITIONAL || !verdict.isPossible()).toList();
         List<String> reasons = limited.stream().flatMap(verdict -> verdict.reasons().stream())
                 .filter(reason -> reason.cause().kind() == Verdict.Kind.CONDITIONAL).map(Verdict.Reason::text).distinct().toList();
-        return limited.size() == 1 && reasons.size() == 1 && condition().equals(Optional.of("if " + reasons.getFirst()));
+        boolean hasNoWorseLimit = unfenceable().isEmpty() && !needsSetup();
+        return hasNoWorseLimit && limited.size() == 1 && reasons.size() == 1 && NodeFenceability.conditions(nodes).equals(reasons);
     }
 
     /// Returns the words on the further failures that prevent fencing: `unless the BMC or rack fails too`.

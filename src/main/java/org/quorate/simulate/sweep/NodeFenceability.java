@@ -220,7 +220,7 @@ public final class NodeFenceability {
         if (nodes.stream().anyMatch(NodeFenceability::isDegraded)) {
             return Optional.of("but a level cannot work");
         }
-        List<String> conditions = nodes.stream().flatMap(node -> node.reasons(Kind.CONDITIONAL).stream()).distinct().toList();
+        List<String> conditions = conditions(nodes);
         if (!conditions.isEmpty()) {
             return Optional
                     .of(conditions.size() == 1 ? "if " + conditions.getFirst() : "under " + Count.of(conditions.size(), "condition"));
@@ -229,6 +229,10 @@ public final class NodeFenceability {
         boolean works = nodes.stream().allMatch(node -> node.assurance() == Assurance.WORKS);
         List<Verdict> verdicts = nodes.stream().map(NodeFenceability::verdict).toList();
         return exception(nodes).filter(_ -> !works).or(() -> unknown(verdicts).stream().findFirst().map(fact -> fact + " unknown"));
+    }
+
+    static List<String> conditions(List<NodeFenceability> nodes) {
+        return nodes.stream().flatMap(node -> node.reasons(Kind.CONDITIONAL).stream()).distinct().toList();
     }
 
     /// Returns the facts about the fence devices that the design lacks, the most important one first.

@@ -3,6 +3,7 @@ package org.quorate.rules.fencing.devices;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.fencing.FenceAgent;
@@ -30,26 +31,23 @@ final class Fen15AddressAndLogin extends BuiltInRule {
     }
 
     private static Optional<Problem> problem(Facts facts, FenceDevice device) {
-        List<String> lacking = lacking(device);
+        List<FenceLogin> lacking = FenceLogin.lacking(device);
         if (lacking.isEmpty()) {
             return Optional.empty();
         }
-        Problem problem = Problem.of("Fence device " + device.name() + " is missing connection settings: " + String.join(", ", lacking) + ".",
+        String settings = lacking.stream().map(FenceLogin::word).collect(Collectors.joining(", "));
+        Problem problem = Problem.of("Fence device " + device.name() + " is missing connection settings: " + settings + ".",
                 device.primitive().id())
                 .because("The agent cannot connect or log in, so fencing fails.");
-        Optional<String> drawn = lacking.contains("address") ? drawnAddress(facts, device) : Optional.empty();
+        Optional<String> drawn = lacking.contains(FenceLogin.ADDRESS) ? drawnAddress(facts, device) : Optional.empty();
         List<Edit> edits = new ArrayList<>();
         drawn.ifPresent(address -> edits.add(ResourceRemedy.setParameter(device.primitive(), "ip", address)));
-        if (lacking.contains("password")) {
+        if (lacking.contains(FenceLogin.PASSWORD)) {
             edits.add(ResourceRemedy.nameSecret(device.primitive(), "password",
                     device.name().replaceAll("[^A-Za-z0-9]+", "-").replaceAll("^-", "x")));
         }
         // A fix that supplies only some of the settings would leave the finding.
         return Optional.of(edits.size() < lacking.size() ? problem : problem.fix(edits.stream().reduce(Remedy::both).orElseThrow()));
-    }
-
-    private static List<String> lacking(FenceDevice device) {
-        return FenceLogin.lacking(device).stream().map(FenceLogin::word).toList();
     }
 
     private static Optional<String> drawnAddress(Facts facts, FenceDevice device) {
