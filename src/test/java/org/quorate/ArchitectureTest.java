@@ -167,7 +167,7 @@ class ArchitectureTest {
             entry("org.jgrapht", List.of("analysis..", "layout.services", "rules.resources", "simulate.goal.search", "simulate.schedule")),
             entry("org.eclipse.elk", List.of("layout", "layout.services")),
             entry("org.eclipse.emf", List.of("layout", "layout.services")),
-            entry("com.google.common", List.of("address", "designfile", "export.pcs", "importing.source", "report")),
+            entry("com.google.common", List.of("address", "designfile..", "export.pcs", "importing.source", "report")),
             entry("org.apache.commons.compress", List.of("importing.source", "spreadsheet")),
             entry("org.apache.commons.csv", List.of("cli.output", "spreadsheet")),
             entry("org.apache.commons.io", List.of("importing.ansible", "spreadsheet")),

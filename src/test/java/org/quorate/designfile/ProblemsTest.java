@@ -12,6 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.finding.FileProblem;
 import org.quorate.finding.Severity;
 import org.quorate.finding.UnusableFileException;
+import org.quorate.model.Design;
 
 /// Everything that is wrong is said at once, with its line and column.
 class ProblemsTest {
@@ -173,6 +174,23 @@ class ProblemsTest {
     void name_the_slip_inside_braces(String entries, String cause) {
         String text = "quorate: 4\ncluster:\n  resources: [{primitive: p, agent: ocf:heartbeat:Dummy, " + entries + "}]\n";
         assertThat(DesignText.draft(text).problems()).extracting(FileProblem::message).singleElement().asString().startsWith(cause);
+    }
+
+    @Test
+    void a_no_break_space_after_a_value_counts_only_in_quotes() throws UnusableFileException {
+        String text = """
+                quorate: 8%1$s
+                design: {title: "Shop\u00A0"}
+                cluster:
+                  resources:
+                    - primitive: ip
+                      agent: ocf:heartbeat:IPaddr2%1$s
+                      parameters: {ip: 10.0.0.9%1$s}
+                """;
+        Design pasted = DesignText.parse("x.yaml", text.formatted("\u00A0")).design();
+
+        assertThat(pasted).isEqualTo(DesignText.parse("x.yaml", text.formatted("")).design());
+        assertThat(pasted.info().title()).isEqualTo("Shop\u00A0");
     }
 
     @ParameterizedTest

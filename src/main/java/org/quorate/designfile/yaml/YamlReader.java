@@ -1,5 +1,6 @@
 package org.quorate.designfile.yaml;
 
+import com.google.common.base.CharMatcher;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -33,6 +34,7 @@ public final class YamlReader {
     private static final int MAX_CHARACTERS = 32 * 1024 * 1024;
     static final int MAX_DEPTH = 640;
     public static final int MAX_NODES = 2_000_000;
+    private static final CharMatcher BLANKS = CharMatcher.anyOf(" \n\u00A0");
 
     private final String text;
     private final Problems problems;
@@ -184,12 +186,15 @@ public final class YamlReader {
         problems.error(place, message);
     }
 
+    /// Text from a web page can end with an invisible no-break space. Quorate quotes a value that really has one.
     private Scalar scalar(ScalarEvent event, Place place) {
         scalars.add(CommentScan.Span.of(event));
+        String value = event.getValue();
         if (event.isPlain()) {
-            Slip.noBreakSpace(event.getValue(), place).ifPresent(slip -> problems.suspect(slip, place));
+            Slip.noBreakSpace(value, place).ifPresent(slip -> problems.suspect(slip, place));
+            value = BLANKS.trimTrailingFrom(value);
         }
-        return new Scalar(place, event.getValue(), event.isPlain());
+        return new Scalar(place, value, event.isPlain());
     }
 
     private Sequence sequence(CollectionStartEvent start, Place place, int depth) {
