@@ -323,7 +323,8 @@ public final class Checker {
             return rule.check(facts, design, rules).flatMap(problem -> parts(rule, problem, design.settings())).toList();
         } catch (LinkageError missing) {
             if (rules.isCustom(rule)) {
-                throw UnusableRulesException.notLinked(rule, missing);
+                String fault = "uses a class or method that this release does not have (%s)".formatted(missing.getMessage());
+                throw UnusableRulesException.of(rule, fault, missing);
             }
             throw missing;
         }

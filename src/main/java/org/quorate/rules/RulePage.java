@@ -25,10 +25,12 @@ import org.quorate.model.Ordered;
 public record RulePage(String id, String title, Severity severity, Kind kind, Optional<Harm> harm, String summary,
                        Map<String, String> sections, String markdown) {
 
+    /// The pattern of the id in a page.
+    public static final String ID = "[A-Z]{3,4}-\\d\\d";
     static final List<String> SECTIONS = List.of("Why", "Remedy", "When to ignore", "Examples", "Source");
 
     private static final Pattern HEAD = Pattern.compile(
-            "# (?<id>[A-Z]{3,4}-\\d\\d) (?<title>.+)\n\n- Severity: (?<severity>\\w+)\n- Kind: (?<kind>[\\w ]+)\n"
+            "# (?<id>" + ID + ") (?<title>.+)\n\n- Severity: (?<severity>\\w+)\n- Kind: (?<kind>[\\w ]+)\n"
                     + "(?:- Harm: (?<harm>[\\w-]+)\n)?\n(?<summary>.+)\n");
     private static final Pattern SECTION = Pattern.compile("^## (.+)\n\n([\\s\\S]*?)(?=\n*^## |\\s*\\z)", Pattern.MULTILINE);
     private static final Pattern EXAMPLES = Pattern.compile("- Bad: (?<bad>.+)\n- Good: (?<good>.+)");
@@ -84,7 +86,7 @@ public record RulePage(String id, String title, Severity severity, Kind kind, Op
             if (text == null) {
                 throw new IllegalStateException("missing rule page /rules/" + id + ".md");
             }
-            return parse(new String(text.readAllBytes(), StandardCharsets.UTF_8));
+            return parse(new String(text.readAllBytes(), StandardCharsets.UTF_8).replace("\r\n", "\n"));
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);
         }

@@ -1,11 +1,15 @@
 package org.quorate.rules;
 
+import java.net.URI;
+import java.net.URL;
+import org.jspecify.annotations.Nullable;
+
 /// A jar with rules of others cannot be used. The message says why and what to do, in a sentence for the user.
 public final class UnusableRulesException extends IllegalStateException {
 
     private static final long serialVersionUID = 1;
 
-    private UnusableRulesException(String message, Throwable cause) {
+    private UnusableRulesException(String message, @Nullable Throwable cause) {
         super(message, cause);
     }
 
@@ -14,8 +18,11 @@ public final class UnusableRulesException extends IllegalStateException {
                 .formatted(cause.getMessage()), cause);
     }
 
-    static UnusableRulesException notLinked(Rule rule, LinkageError cause) {
-        return new UnusableRulesException(("custom rule %s uses a class or method that this release does not have (%s). "
-                + "Build its jar again, or remove it from Quorate's lib folder").formatted(rule.id(), cause.getMessage()), cause);
+    /// @param fault follows the name of the rule
+    public static UnusableRulesException of(Rule rule, String fault, @Nullable Throwable cause) {
+        URL location = rule.getClass().getProtectionDomain().getCodeSource().getLocation();
+        String jar = URI.create(location.toString()).getPath();
+        return new UnusableRulesException("custom rule %s in %s %s. Correct the rule and build the jar again, or remove the jar"
+                .formatted(rule.id(), jar, fault), cause);
     }
 }

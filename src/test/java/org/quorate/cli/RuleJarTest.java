@@ -14,9 +14,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.commons.io.FileUtils;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.Quorate;
 
 /// Builds the example of docs/custom-rules.md with the commands of that page, and runs Quorate with the jar.
@@ -98,17 +101,33 @@ class RuleJarTest {
                 "org/quorate/rules/Remedy.removeProperty(Ljava/lang/String;)Lorg/quorate/model/edit/Edit;");
     }
 
-    @Test
-    void aRuleThatUsesARemovedMethodIsNamed() throws IOException, InterruptedException {
+    /// Copies the example's classes, and replaces a text of the same length in the class of the rule.
+    private static Path variant(String name, String old, String replacement) throws IOException {
+        Path copy = folder.resolve(name);
+        FileUtils.copyDirectory(folder.resolve("classes").toFile(), copy.toFile());
+        Path rule = copy.resolve("com/example/OrphansAreStopped.class");
+        Files.writeString(rule, Files.readString(rule, StandardCharsets.ISO_8859_1).replace(old, replacement), StandardCharsets.ISO_8859_1);
         Files.writeString(folder.resolve("other.yaml"), DESIGN);
-        String compiled = Files.readString(folder.resolve("classes/com/example/OrphansAreStopped.class"), StandardCharsets.ISO_8859_1);
-        Path outdated = Files.createDirectories(folder.resolve("outdated/com/example")).resolve("OrphansAreStopped.class");
-        Files.writeString(outdated, compiled.replace("isTrue", "isGone"), StandardCharsets.ISO_8859_1);
+        return copy;
+    }
 
-        Result result = quorate("outdated" + File.pathSeparator + "classes", "check", "other.yaml");
+    @ParameterizedTest
+    @CsvSource({"isTrue, isGone, SHP-01, uses a class or method that this release does not have",
+            "SHP-01, SHP-02, SHP-02, has no usable page (missing rule page /rules/SHP-02.md)", "SHP-01, SHOP-1, SHOP-1, needs an id"})
+    void aMistakeNamesTheRuleAndItsJar(String old, String replacement, String id, String fault) throws IOException, InterruptedException {
+        Result result = quorate(variant(replacement, old, replacement).toString(), "check", "other.yaml");
 
         assertThat(result.code()).isEqualTo(2);
-        assertThat(result.output()).startsWith("quorate: custom rule SHP-01 uses").contains("isGone", "Build its jar again").hasLineCount(
+        assertThat(result.output()).startsWith("quorate: custom rule " + id).contains("/%s/ %s".formatted(replacement, fault)).hasLineCount(
                 1);
+    }
+
+    @Test
+    void thePageCanBeWrittenOnWindows() throws IOException, InterruptedException {
+        Path classes = variant("windows", "", "");
+        Path page = classes.resolve("rules/SHP-01.md");
+        Files.writeString(page, Files.readString(page).replace("\n", "\r\n"));
+
+        assertThat(quorate(classes.toString(), "check", "other.yaml").output()).contains("warning SHP-01");
     }
 }

@@ -6,6 +6,7 @@ import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 import java.util.stream.Stream;
 import org.quorate.rules.Rule;
+import org.quorate.rules.RulePage;
 import org.quorate.rules.RuleProvider;
 import org.quorate.rules.Rules;
 import org.quorate.rules.UnusableRulesException;
@@ -42,9 +43,23 @@ public final class RuleCatalogue {
     public static Rules standard() {
         try {
             ServiceLoader<RuleProvider> providers = ServiceLoader.load(RuleProvider.class, RuleCatalogue.class.getClassLoader());
-            return BUILT_IN.with(providers.stream().flatMap(provider -> provider.get().rules().stream()).toList());
+            List<Rule> custom = providers.stream().flatMap(provider -> provider.get().rules().stream()).toList();
+            custom.forEach(RuleCatalogue::requirePage);
+            return BUILT_IN.with(custom);
         } catch (ServiceConfigurationError | LinkageError | IllegalArgumentException broken) {
             throw UnusableRulesException.notLoaded(broken);
+        }
+    }
+
+    /// Otherwise, a mistake in a jar would show only when its rule first finds something.
+    private static void requirePage(Rule rule) {
+        if (!rule.id().matches(RulePage.ID)) {
+            throw UnusableRulesException.of(rule, "needs an id such as SHP-01: three capital letters, a hyphen and two digits", null);
+        }
+        try {
+            rule.page();
+        } catch (IllegalArgumentException | IllegalStateException unusable) {
+            throw UnusableRulesException.of(rule, "has no usable page (%s)".formatted(unusable.getMessage()), unusable);
         }
     }
 
