@@ -14,9 +14,8 @@ import org.quorate.model.Bundle;
 import org.quorate.model.Clone;
 import org.quorate.model.Group;
 import org.quorate.model.LocationConstraint;
-import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
-import org.quorate.model.Template;
+import org.quorate.model.Resolution;
 import org.quorate.model.Topology;
 
 /// Recognises the values and constraints that the agents of one configuration write at run time.
@@ -40,18 +39,16 @@ public final class RuntimeWriters {
         topology.all(Clone.class).forEach(clone -> clones.put(clone.child(), clone.name()));
         topology.all(Bundle.class).forEach(bundle -> bundle.child().ifPresent(child -> clones.put(child, bundle.name())));
         replicated.addAll(clones.values());
-        topology.all(Primitive.class).forEach(primitive -> {
+        topology.all(Primitive.class).map(new Resolution(topology)::of).forEach(primitive -> {
             String inner = groups.getOrDefault(primitive.name(), primitive.name());
-            for (RuntimeValue value : writtenBy(topology, primitive, clones.getOrDefault(inner, inner))) {
+            for (RuntimeValue value : writtenBy(primitive, clones.getOrDefault(inner, inner))) {
                 values.computeIfAbsent(Scope.of(value.place(), primitive.name()), _ -> new ArrayList<>()).add(value);
             }
         });
     }
 
-    private static List<RuntimeValue> writtenBy(Topology topology, Primitive primitive, String outermost) {
-        Optional<Template> template = primitive.template().flatMap(name -> topology.named(Template.class, name));
-        return RuntimeValue.of(template.map(Template::agent).orElse(primitive.agent()).type(), primitive.name(), outermost,
-                name -> primitive.parameter(name).or(() -> template.flatMap(each -> NvSet.text(each.instanceAttributes(), name))));
+    private static List<RuntimeValue> writtenBy(Primitive primitive, String outermost) {
+        return RuntimeValue.of(primitive.agent().type(), primitive.name(), outermost, primitive::parameter);
     }
 
     boolean isEmpty() {

@@ -18,7 +18,6 @@ import org.quorate.analysis.constraints.Preferences;
 import org.quorate.analysis.constraints.Probes;
 import org.quorate.analysis.constraints.StartOrder;
 import org.quorate.analysis.effective.CibOnlyNodes;
-import org.quorate.analysis.effective.Effective;
 import org.quorate.analysis.effective.HostsByName;
 import org.quorate.analysis.effective.IgnoredSettings;
 import org.quorate.analysis.effective.Observed;
@@ -49,6 +48,7 @@ import org.quorate.model.ClusterNode;
 import org.quorate.model.Distribution;
 import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
+import org.quorate.model.Resolution;
 import org.quorate.model.Topology;
 
 /// The facts of a topology, each computed when first asked for and then kept. Safe for several threads.
@@ -144,7 +144,7 @@ public final class Facts {
     private static Facts of(Topology topology, Optional<Observed> observed, boolean wantsFixes) {
         LongWork.checkpoint();
         List<ClusterNode> strays = CibOnlyNodes.in(topology);
-        Topology effective = Distribution.withInitialDefaults(Effective.of(CibOnlyNodes.without(strays, topology)));
+        Topology effective = Distribution.withInitialDefaults(new Resolution(CibOnlyNodes.without(strays, topology)).topology());
         Topology completed = PortSwitches.inferredIn(HostsByName.in(ParameterSpelling.normalised(effective)));
         return new Facts(completed, strays, topology, observed, wantsFixes);
     }

@@ -5,10 +5,12 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /// Copies of records with one component changed, for callers that know the component by name alone, or take any record.
@@ -52,6 +54,20 @@ public final class Components {
             changed |= !values[i].equals(before);
         }
         return changed ? construct(record, components, values) : record;
+    }
+
+    /// Applies a function to every value inside records, lists and optionals, the innermost first, and then to the whole.
+    ///
+    /// @param change must keep the type of a value
+    @SuppressWarnings("unchecked")
+    public static <T> T replaced(T value, UnaryOperator<Object> change) {
+        Object rebuilt = switch (value) {
+            case Record record -> map(record, (_, inner) -> replaced(inner, change));
+            case List<?> list -> list.stream().map(inner -> replaced(inner, change)).toList();
+            case Optional<?> optional -> optional.map(inner -> replaced(inner, change));
+            default -> value;
+        };
+        return (T) change.apply(rebuilt);
     }
 
     /// Whether a value passes a test, or any value inside its records, collections, maps and optionals does. Ids are left out.

@@ -42,6 +42,7 @@ public final class Limits {
         limits.checkNesting();
         limits.checkInstances();
         limits.checkPatterns();
+        limits.checkReferences();
         limits.checkSharedPorts();
         DirectCable.looseEnds(topology).forEach(limits::addLooseEnd);
         return List.copyOf(limits.found);
@@ -121,6 +122,13 @@ public final class Limits {
     private static String instances(String setting, String value) {
         return "%s is %s; Quorate supports at most %d instances. Set it to the number of instances that should run."
                 .formatted(setting, value, MOST_INSTANCES);
+    }
+
+    /// Reports the first object only: those that refer to it would repeat the message.
+    private void checkReferences() {
+        topology.all(ClusterElement.class).filter(new Resolution(topology)::leadsTooFar).findFirst().ifPresent(element -> add(element,
+                "rules", "A reference (id-ref) in %s leads to more than %d other references. Simplify the rules that refer to each other."
+                        .formatted(element.name(), SharedParts.MOST_FOLLOWED)));
     }
 
     private void checkSharedPorts() {

@@ -1,5 +1,6 @@
 package org.quorate.model;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -89,6 +90,40 @@ public record NvSet(Optional<String> id, Optional<String> reference, Optional<St
         List<Integer> having = IntStream.range(0, sets.size()).filter(at -> sets.get(at).isUnconditional() && sets.get(at).find(name) != null).boxed().toList();
         long best = having.stream().mapToLong(at -> sets.get(at).rank()).max().orElse(0);
         return having.stream().filter(at -> sets.get(at).rank() == best).toList();
+    }
+
+    /// Returns the names to which several sets of the highest score give different values.
+    public static List<String> ties(List<NvSet> sets) {
+        return sets.size() < 2 ? List.of() : sets.stream().flatMap(set -> set.pairs().stream()).map(Nv::name).distinct()
+                .filter(name -> holders(sets, name).stream().flatMap(at -> sets.get(at).pair(name).stream())
+                        .map(Nv::value).distinct().count() > 1).toList();
+    }
+
+    /// Returns the sets without the values that lose a tie. Pacemaker 2.1.5 takes the last.
+    ///
+    /// Source: lib/pengine/rules.c (`make_pairs`, `sort_pairs`); crm_simulate
+    static List<NvSet> decided(List<NvSet> sets) {
+        List<NvSet> decided = new ArrayList<>(sets);
+        for (String name : ties(sets)) {
+            holders(sets, name).reversed().stream().skip(1)
+                    .forEach(at -> decided.set(at, decided.get(at).withValue(name, Optional.empty())));
+        }
+        return List.copyOf(decided);
+    }
+
+    /// Returns the sets that a component of a record lists; none for other components.
+    public static List<NvSet> listed(Object component) {
+        return component instanceof List<?> list && !list.isEmpty() && list.getFirst() instanceof NvSet
+                ? list.stream().map(NvSet.class::cast).toList() : List.of();
+    }
+
+    /// Sets or removes one name.
+    public NvSet withValue(String name, Optional<Value> value) {
+        return NvSetEdit.changed(this, name, value);
+    }
+
+    public NvSet withScore(Optional<String> newScore) {
+        return new NvSet(id, reference, newScore, rule, pairs, foreign);
     }
 
     private boolean isUnconditional() {

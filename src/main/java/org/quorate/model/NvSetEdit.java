@@ -30,7 +30,7 @@ final class NvSetEdit {
         return List.copyOf(result);
     }
 
-    private static NvSet changed(NvSet set, String name, Optional<Value> value) {
+    static NvSet changed(NvSet set, String name, Optional<Value> value) {
         List<Nv> pairs = new ArrayList<>();
         boolean found = false;
         for (Nv pair : set.pairs()) {

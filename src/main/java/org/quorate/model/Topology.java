@@ -66,12 +66,21 @@ public record Topology(Elements elements, Cluster cluster, Intentions intentions
         return withInheritedAgent(primitive).isFenceDevice();
     }
 
+    /// Whether a primitive is the connection to a remote node, by its own agent or that of its template.
+    public boolean isRemoteConnection(Primitive primitive) {
+        return withInheritedAgent(primitive).isRemoteConnection();
+    }
+
     /// Returns a primitive with the agent of its template, if it has none of its own and this topology has the template.
     public Primitive withInheritedAgent(Primitive primitive) {
         if (primitive.template().isEmpty() || !primitive.agent().equals(AgentName.OF_TEMPLATE)) {
             return primitive;
         }
-        return named(Template.class, primitive.template().get()).map(template -> primitive.withAgent(template.agent())).orElse(primitive);
+        return templateOf(primitive).map(template -> primitive.withAgent(template.agent())).orElse(primitive);
+    }
+
+    public Optional<Template> templateOf(Primitive primitive) {
+        return primitive.template().flatMap(name -> named(Template.class, name));
     }
 
     /// There is at most one that counts; further ones are a finding.

@@ -14,8 +14,8 @@ import org.quorate.analysis.values.Durations;
 import org.quorate.model.AgentName;
 import org.quorate.model.NvSet;
 import org.quorate.model.Operation;
-import org.quorate.model.Operations;
 import org.quorate.model.Primitive;
+import org.quorate.model.Resolution;
 import org.quorate.model.edit.Edit;
 
 /// The fixes that change the operations of a primitive.
@@ -26,21 +26,13 @@ public final class OperationRemedy {
 
     /// Gives actions that do not recur more time.
     ///
-    /// @param primitive as it is in the end: what a template says of an action is kept beside the new time
-    /// @param timeouts  by the name of the action
+    /// @param timeouts by the name of the action
     public static Edit allow(Primitive primitive, Map<String, String> timeouts) {
         return change("Set the timeouts of " + primitive.name(), primitive, operations -> {
             List<Operation> changed = new ArrayList<>(operations);
             timeouts.forEach((action, timeout) -> {
-                Operation operation = changed.stream().filter(each -> each.name().equals(action)).findFirst()
-                        .orElseGet(() -> inherited(primitive, action));
-                Map<String, String> options = new LinkedHashMap<>(operation.options());
-                options.put("timeout", timeout);
-                Operation timed = new Operation(action, operation.interval(), options, operation.attributes(), operation.meta(),
-                        operation.id(), operation.foreign());
-                int place = changed.indexOf(operation);
-                changed.add(place < 0 ? changed.size() : place, timed);
-                changed.remove(operation);
+                int place = changed.stream().map(Operation::name).toList().indexOf(action);
+                setTimeout(changed, place, Operation.of(action, "0s", Map.of()), timeout);
             });
             return changed;
         });
@@ -60,27 +52,26 @@ public final class OperationRemedy {
         return timeouts.isEmpty() ? edit : edit.then(allow(primitive, timeouts));
     }
 
-    /// Gives one of several operations with the same name more time. One of a template is added with the new time.
+    /// Gives one of several operations with the same name more time.
     public static Edit allow(Primitive primitive, Operation meant, String timeout) {
         return change("Set the timeouts of " + primitive.name(), primitive, operations -> {
             List<Operation> changed = new ArrayList<>(operations);
-            int place = changed.stream().map(OperationRemedy::key).toList().indexOf(key(meant));
-            if (place < 0) {
-                changed.add(Operation.of(meant.name(), meant.interval(), meant.options()).withOption("timeout", timeout));
-            } else {
-                changed.set(place, changed.get(place).withOption("timeout", timeout));
-            }
+            setTimeout(changed, changed.stream().map(OperationRemedy::key).toList().indexOf(key(meant)), meant, timeout);
             return changed;
         });
     }
 
-    private static List<String> key(Operation operation) {
-        return List.of(operation.name(), operation.interval(), operation.options().getOrDefault("role", ""));
+    /// @param place negative if the operation is missing, and so is added
+    private static void setTimeout(List<Operation> operations, int place, Operation missing, String timeout) {
+        if (place < 0) {
+            operations.add(Resolution.withoutIds(missing).withOption("timeout", timeout));
+        } else {
+            operations.set(place, operations.get(place).withOption("timeout", timeout));
+        }
     }
 
-    private static Operation inherited(Primitive primitive, String action) {
-        return primitive.operations().stream().filter(each -> each.name().equals(action)).findFirst()
-                .map(each -> Operation.of(action, each.interval(), each.options())).orElseGet(() -> Operation.of(action, "0s", Map.of()));
+    private static List<String> key(Operation operation) {
+        return List.of(operation.name(), operation.interval(), operation.options().getOrDefault("role", ""));
     }
 
     public static Edit add(Primitive primitive, Operation operation) {
@@ -91,23 +82,11 @@ public final class OperationRemedy {
         });
     }
 
-    /// Takes an option away from operations. One of a template is said anew without it.
-    ///
-    /// @param primitive as it is in the end
+    /// Takes an option away from operations.
     public static Edit without(String option, Primitive primitive, List<Operation> meant) {
-        return change("Remove %s from %s".formatted(option, primitive.name()), primitive, operations -> {
-            List<Operation> changed = new ArrayList<>(operations);
-            for (Operation operation : meant) {
-                int place = changed.stream().map(each -> List.of(each.name(), each.interval())).toList()
-                        .indexOf(List.of(operation.name(), operation.interval()));
-                if (place < 0) {
-                    changed.add(without(option, operation).withId(Optional.empty()));
-                } else {
-                    changed.set(place, without(option, changed.get(place)));
-                }
-            }
-            return changed;
-        });
+        List<List<String>> keys = meant.stream().map(OperationRemedy::key).toList();
+        return change("Remove %s from %s".formatted(option, primitive.name()), primitive,
+                operations -> operations.stream().map(each -> keys.contains(key(each)) ? without(option, each) : each).toList());
     }
 
     private static Operation without(String option, Operation operation) {
@@ -118,11 +97,7 @@ public final class OperationRemedy {
     }
 
     private static Edit change(String label, Primitive primitive, UnaryOperator<List<Operation>> change) {
-        return Remedy.change(label, primitive.id(), Primitive.class, each -> {
-            // operations that stand elsewhere are copied, since others use them too
-            Operations own = each.operationSet().reference().isEmpty() ? each.operationSet()
-                    : Operations.of(primitive.operations().stream().map(operation -> operation.withId(Optional.empty())).toList());
-            return each.withOperationSet(own.withList(change.apply(own.list())));
-        });
+        return Remedy.change(label, primitive.id(), Primitive.class,
+                each -> each.withOperationSet(each.operationSet().withList(change.apply(each.operations()))));
     }
 }

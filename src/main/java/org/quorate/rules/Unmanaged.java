@@ -6,9 +6,7 @@ import java.util.function.Predicate;
 import org.quorate.analysis.Facts;
 import org.quorate.model.CibBoolean;
 import org.quorate.model.NvSet;
-import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
-import org.quorate.model.Value;
 import org.quorate.model.edit.Edit;
 
 /// What the cluster leaves alone: `is-managed=false` or `maintenance=true`.
@@ -43,13 +41,8 @@ public final class Unmanaged {
         return NvSet.with(NvSet.with(meta, IS_MANAGED, Optional.empty()), MAINTENANCE, Optional.empty());
     }
 
-    /// What a template says stays there, and no longer counts for this resource.
     public static Edit end(Resource resource) {
-        boolean ofTemplate = resource instanceof Primitive primitive && primitive.template().isPresent();
-        return Remedy.change("Let the cluster manage " + resource.name(), resource.id(), Resource.class, each -> {
-            List<NvSet> meta = without(each.metaAttributes());
-            return each.withMetaAttributes(ofTemplate ? NvSet.with(NvSet.with(meta, IS_MANAGED, Optional.of(Value.of("true"))), MAINTENANCE,
-                    Optional.of(Value.of("false"))) : meta);
-        });
+        return Remedy.change("Let the cluster manage " + resource.name(), resource.id(), Resource.class,
+                each -> each.withMetaAttributes(without(each.metaAttributes())));
     }
 }

@@ -50,7 +50,7 @@ final class MonitorPath implements Cure {
     }
 
     private static Optional<Candidate> together(Facts facts, List<MissingMonitor> monitors) {
-        List<Candidate> all = monitors.stream().filter(missing -> missing.resource().operationSet().reference().isEmpty())
+        List<Candidate> all = monitors.stream()
                 .flatMap(missing -> missing.level().map(level -> deepMonitor(missing, level))
                         .or(() -> new PingRule(facts, missing).candidate()).stream())
                 .toList();

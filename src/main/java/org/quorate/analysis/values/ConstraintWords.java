@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.quorate.analysis.effective.Effective;
 import org.quorate.model.CibRule;
 import org.quorate.model.Cluster;
 import org.quorate.model.ClusterElement;
@@ -17,6 +16,7 @@ import org.quorate.model.LocationConstraint;
 import org.quorate.model.NvSet;
 import org.quorate.model.OrderConstraint;
 import org.quorate.model.OrderSetConstraint;
+import org.quorate.model.Resolution;
 import org.quorate.model.ResourceSet;
 import org.quorate.model.Score;
 import org.quorate.model.TicketConstraint;
@@ -51,7 +51,7 @@ public final class ConstraintWords {
         Stream.of(cluster.properties(), cluster.resourceDefaults(), cluster.operationDefaults())
                 .forEach(sets -> words.rulesOfSets(List.of(), "the cluster", sets));
         topology.all(ClusterElement.class)
-                .forEach(owner -> Effective.sets(owner).forEach(sets -> words.rulesOfSets(List.of(owner.id()), owner.name(), sets)));
+                .forEach(owner -> Resolution.sets(owner).forEach(sets -> words.rulesOfSets(List.of(owner.id()), owner.name(), sets)));
         return words.unread;
     }
 

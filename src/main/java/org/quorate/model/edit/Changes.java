@@ -12,6 +12,7 @@ import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.NvSet;
 import org.quorate.model.OptionHistory;
+import org.quorate.model.Topology;
 import org.quorate.model.Value;
 
 /// Designs with one thing changed: what edits are made of.
@@ -55,9 +56,11 @@ public final class Changes {
         return cluster(design, cluster -> cluster.withCorosync(change.apply(cluster.corosync())));
     }
 
-    /// The element that has the id, if it is there and of the type.
+    /// Changes the element that has the id, if it is there and of the type. The function gets the element with all that it inherits
+    /// or shares, and no other element changes its meaning: see [Overrides].
     public static <E extends Element> Design element(Design design, ElementId id, Class<E> type, UnaryOperator<E> change) {
-        return design.topology().find(id, type).map(element -> Edit.put("", change.apply(element)).apply(design)).orElse(design);
+        Topology topology = design.topology();
+        return topology.find(id, type).map(element -> design.withTopology(Overrides.changed(topology, element, change))).orElse(design);
     }
 
     /// Options with one of them set, or removed when the value is empty.

@@ -1,47 +1,39 @@
 package org.quorate.model.edit;
 
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import org.quorate.model.AgentName;
 import org.quorate.model.Components;
 import org.quorate.model.Element;
 import org.quorate.model.Elements;
 import org.quorate.model.Nv;
 import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
+import org.quorate.model.Resolution;
 import org.quorate.model.Template;
+import org.quorate.model.Topology;
 import org.quorate.model.Value;
 
 /// Reads and edits fence devices as a design stores them: the agent and the parameters can be in the primitive or in its template.
 final class StoredDevices {
 
-    private final Map<String, Template> templates = new HashMap<>();
+    private final Topology topology;
+    private final Resolution resolution;
 
     StoredDevices(Elements elements) {
-        elements.of(Template.class).forEach(template -> templates.putIfAbsent(template.name(), template));
+        topology = Topology.EMPTY.withElements(elements);
+        resolution = new Resolution(topology);
     }
 
-    /// Returns a fence device with the agent and the parameters that it inherits. Empty for other primitives.
+    /// Returns a fence device with all that it inherits or shares. Empty for other primitives.
     Optional<Primitive> effective(Primitive primitive) {
-        return asDevice(primitive).map(this::withInheritedParameters);
-    }
-
-    private Primitive withInheritedParameters(Primitive device) {
-        List<NvSet> parameters = new ArrayList<>(device.instanceAttributes());
-        device.template().map(templates::get).ifPresent(template -> parameters.addAll(template.instanceAttributes()));
-        return device.withInstanceAttributes(parameters);
+        return asDevice(primitive).map(resolution::of);
     }
 
     /// Returns the agent and the own parameters of a fence device or of its template. Empty for other objects.
     Optional<Primitive> asDevice(Element element) {
         Optional<Primitive> resource = switch (element) {
-            case Primitive primitive when primitive.agent().equals(AgentName.OF_TEMPLATE) ->
-                    primitive.template().map(templates::get).map(template -> primitive.withAgent(template.agent()));
-            case Primitive primitive -> Optional.of(primitive);
+            case Primitive primitive -> Optional.of(topology.withInheritedAgent(primitive));
             case Template template -> Optional.of(
                     Primitive.of(template.id(), template.name(), template.agent()).withInstanceAttributes(template.instanceAttributes()));
             default -> Optional.empty();
@@ -67,7 +59,7 @@ final class StoredDevices {
 
     /// Returns the names of the parameters that the template of a device has after the same change.
     private List<String> inheritedAfter(Primitive device, UnaryOperator<Primitive> change) {
-        List<NvSet> sets = device.template().map(templates::get).flatMap(this::asDevice).map(change).map(Primitive::instanceAttributes)
+        List<NvSet> sets = topology.templateOf(device).flatMap(this::asDevice).map(change).map(Primitive::instanceAttributes)
                 .orElse(List.of());
         return sets.stream().flatMap(set -> set.pairs().stream()).map(Nv::name).toList();
     }

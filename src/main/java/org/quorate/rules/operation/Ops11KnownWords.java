@@ -21,6 +21,7 @@ import org.quorate.finding.Similar;
 import org.quorate.finding.Trait;
 import org.quorate.model.AgentName;
 import org.quorate.model.ClusterPart;
+import org.quorate.model.Components;
 import org.quorate.model.Constraint;
 import org.quorate.model.Corosync;
 import org.quorate.model.Design;
@@ -200,7 +201,14 @@ final class Ops11KnownWords extends BuiltInRule {
                         primitive.id()).withCase("agent").at("type")
                         .because("The resource cannot start if its agent is not installed.");
         return (isProvider && AgentCatalogue.bundled().isKnown(right) ? problem.as(Severity.ERROR) : problem)
-                .fix(Remedy.change("Use the agent " + name, primitive.id(), Primitive.class, each -> each.withAgent(right)));
+                .fix(Edit.of("Use the agent " + name, design -> withAgent(design, primitive, right)));
+    }
+
+    /// A primitive cannot override the agent of its template.
+    private static Design withAgent(Design design, Primitive primitive, AgentName agent) {
+        return design.topology().templateOf(primitive)
+                .map(template -> Edit.put("", Components.with(template, "agent", agent)).apply(design))
+                .orElseGet(() -> Changes.element(design, primitive.id(), Primitive.class, each -> each.withAgent(agent)));
     }
 
     /// Short names are alike by chance: `fence_rsa` and `fence_rsb`; so are those of relatives: `ping` and `pingd`.

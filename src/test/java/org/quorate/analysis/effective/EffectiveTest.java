@@ -18,6 +18,7 @@ import org.quorate.model.NvSet;
 import org.quorate.model.Operation;
 import org.quorate.model.Operations;
 import org.quorate.model.Primitive;
+import org.quorate.model.Resolution;
 import org.quorate.model.Template;
 import org.quorate.model.Topology;
 import org.quorate.model.TypicalTimes;
@@ -71,7 +72,7 @@ class EffectiveTest {
         assertThat(effective(designs, "c").parameter("depth")).contains("3");
         assertThat(effective(designs, "c").parameter("d")).contains("3");
         assertThat(designs.facts().topology().all(LocationConstraint.class)).extracting(LocationConstraint::place)
-                .containsOnly(new LocationConstraint.ByRules(List.of(rule)));
+                .containsOnly(new LocationConstraint.ByRules(List.of(rule)), new LocationConstraint.ByRules(List.of(Resolution.withoutIds(rule))));
     }
 
     @Test

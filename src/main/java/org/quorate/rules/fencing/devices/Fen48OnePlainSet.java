@@ -1,13 +1,11 @@
 package org.quorate.rules.fencing.devices;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.fencing.FenceDevice;
 import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
-import org.quorate.model.Template;
 import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
@@ -21,26 +19,22 @@ final class Fen48OnePlainSet extends BuiltInRule {
     @Override
     public Stream<Problem> check(Facts facts) {
         return facts.fencing().devices().stream().map(FenceDevice::primitive)
-                .filter(device -> {
-                    Optional<Template> template = device.template().flatMap(name -> facts.topology().named(Template.class, name));
-                    return !isPlain(own(device.instanceAttributes(), template.map(Template::instanceAttributes)))
-                            || !isPlain(own(device.metaAttributes(), template.map(Template::metaAttributes)));
-                })
+                .filter(device -> hasRules(device) || hasSeveralSets(facts.asWritten().find(device.id(), Primitive.class).orElse(device)))
                 .map(Fen48OnePlainSet::problem);
     }
 
-    /// what a template says comes last, and is merged with the first set
-    private static List<NvSet> own(List<NvSet> all, Optional<List<NvSet>> ofTemplate) {
-        return all.subList(0, all.size() - ofTemplate.map(List::size).orElse(0));
+    /// The sets of a template do not count: they are merged with the device's first.
+    private static boolean hasSeveralSets(Primitive stored) {
+        return stored.instanceAttributes().size() > 1 || stored.metaAttributes().size() > 1;
     }
 
-    private static boolean isPlain(List<NvSet> sets) {
-        return sets.size() <= 1 && sets.stream().allMatch(set -> set.rule().isEmpty());
+    private static boolean hasRules(Primitive device) {
+        return Stream.concat(device.instanceAttributes().stream(), device.metaAttributes().stream())
+                .anyMatch(set -> set.rule().isPresent());
     }
 
     private static Problem problem(Primitive device) {
-        boolean rules = Stream.concat(device.instanceAttributes().stream(), device.metaAttributes().stream())
-                .anyMatch(set -> set.rule().isPresent());
+        boolean rules = hasRules(device);
         Problem problem = Problem.of("Fence device " + device.name() + " has "
                 + (rules ? "an attribute set with a rule." : "several attribute sets of the same type."), device.id())
                 .withCase(rules ? "rule" : "several-sets")

@@ -61,10 +61,9 @@ final class Fen54MeasuredMonitors extends BuiltInRule {
                     .of("The monitor of %s fails if one of its %d SBD disks fails.".formatted(device.name(), disks), device.id())
                     .withCase("several-disks").atOperation("monitor")
                     .because("Pacemaker then stops the device, although sbd can fence with the other disks and monitors them itself.");
-            return device.template().isPresent() || device.operationSet().reference().isPresent() ? problem
-                    : problem.choice(Remedy.change("Remove the monitor of " + device.name(), device.id(), Primitive.class,
-                            each -> each.withOperationSet(each.operationSet().withList(each.operationSet().list().stream()
-                                    .filter(operation -> !operation.name().equals("monitor")).toList()))));
+            return problem.choice(Remedy.change("Remove the monitor of " + device.name(), device.id(), Primitive.class,
+                    each -> each.withOperationSet(each.operationSet().withList(each.operationSet().list().stream()
+                            .filter(operation -> !operation.name().equals("monitor")).toList()))));
         });
     }
 
@@ -121,10 +120,8 @@ final class Fen54MeasuredMonitors extends BuiltInRule {
         return device.parameter(OF_DEVICE).flatMap(Durations::millis).or(() -> facts.actions().timeout(device, monitor));
     }
 
-    /// What a template or another device says of the monitor is not theirs alone.
     private static Problem remedied(Problem problem, List<Primitive> devices, String label, UnaryOperator<Operation> change) {
-        return devices.stream().anyMatch(device -> device.template().isPresent() || device.operationSet().reference().isPresent()) ? problem
-                : problem.fix(label, devices.stream().map(device -> change(device, change)).reduce(Edit::then).orElseThrow());
+        return problem.fix(label, devices.stream().map(device -> change(device, change)).reduce(Edit::then).orElseThrow());
     }
 
     private static Edit change(Primitive device, UnaryOperator<Operation> change) {
