@@ -241,7 +241,7 @@ public final class Designs {
 
     /// A remote node with its address; its host is `NAME-host`.
     public Designs remote(String name) {
-        long number = 10 + all(Primitive.class).stream().filter(Primitive::isRemoteConnection).count();
+        long number = 10 + all(Primitive.class).stream().filter(resource -> resource.agent().isRemoteAgent()).count();
         host(name + "-host").resource(name, "ocf:pacemaker:remote").param(name, "server", "10.9.0." + number);
         return machine(name, name + "-host");
     }

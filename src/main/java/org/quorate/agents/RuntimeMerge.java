@@ -116,7 +116,8 @@ final class RuntimeMerge {
     }
 
     private static Set<String> remoteNodes(Topology topology) {
-        return topology.all(Primitive.class).flatMap(each -> each.isRemoteConnection() ? Stream.of(each.name()) : each.guestNode().stream())
+        return topology.all(Primitive.class)
+                .flatMap(each -> topology.isRemoteConnection(each) ? Stream.of(each.name()) : each.guestNode().stream())
                 .collect(Collectors.toCollection(HashSet::new));
     }
 

@@ -220,6 +220,16 @@ public final class Facts {
         return agents.of(primitive.withInstanceAttributes(parameters));
     }
 
+    /// See [Topology#isFenceDevice].
+    public boolean isFenceDevice(Primitive primitive) {
+        return topology.isFenceDevice(primitive);
+    }
+
+    /// See [Topology#isRemoteConnection].
+    public boolean isRemoteConnection(Primitive primitive) {
+        return topology.isRemoteConnection(primitive);
+    }
+
     /// The primitives whose agents have a trait, in document order.
     public Stream<Primitive> primitives(AgentTrait trait) {
         return topology.all(Primitive.class).filter(each -> agent(each).is(trait));

@@ -34,7 +34,8 @@ public final class Growth {
         Topology topology = design.topology();
         Map<String, Long> counts = new LinkedHashMap<>();
         Facts.of(topology).nodes().all().forEach(node -> counts.merge(node.kind().term(), 1L, Long::sum));
-        counts.put("resource", topology.all(Primitive.class).filter(each -> !each.isFenceDevice() && !each.isRemoteConnection()).count());
+        counts.put("resource", topology.all(Primitive.class)
+                .filter(each -> !topology.isFenceDevice(each) && !topology.isRemoteConnection(each)).count());
         counts.put("constraint", topology.all(Constraint.class).count());
         counts.put("fence device", topology.fenceDevices().count());
         counts.put("failure scenario", (long) design.scenarios().size());

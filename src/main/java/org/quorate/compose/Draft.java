@@ -89,7 +89,8 @@ public record Draft(Design design, Facts facts, Design spared, Optional<AgentNam
         return switch (element) {
             case Machine machine -> nodeOn(machine);
             case ClusterNode node -> facts.nodes().find(node.name());
-            case Primitive primitive -> primitive.guestNode().or(() -> Optional.of(primitive.name()).filter(_ -> primitive.isRemoteConnection()))
+            case Primitive primitive -> primitive.guestNode().or(() -> Optional.of(primitive.name())
+                    .filter(_ -> facts.isRemoteConnection(primitive)))
                     .flatMap(facts.nodes()::find);
             default -> Optional.empty();
         };
@@ -99,7 +100,7 @@ public record Draft(Design design, Facts facts, Design spared, Optional<AgentNam
     public Optional<Resource> placedWith(Element element) {
         Optional<Resource> own = switch (element) {
             case VirtualMachine vm when role(vm).isManaged() -> resourceOf(vm).map(Resource.class::cast);
-            case Primitive primitive when primitive.isFenceDevice() || primitive.isRemoteConnection() -> Optional.empty();
+            case Primitive primitive when facts.isFenceDevice(primitive) || facts.isRemoteConnection(primitive) -> Optional.empty();
             case Resource resource -> Optional.of(resource);
             default -> Optional.empty();
         };

@@ -153,7 +153,7 @@ record HostFencing(List<Way> by, String user, String secret, String community) {
         Stream<Fenced> members = topology.all(ClusterNode.class)
                 .flatMap(node -> topology.find(node.machine(), Host.class).map(host -> fenced(node, host, taken)).stream());
         Stream<Fenced> remotes = topology.all(Primitive.class)
-                .filter(Primitive::isRemoteConnection)
+                .filter(topology::isRemoteConnection)
                 .flatMap(remote -> topology.find(remote.machine(), Host.class).map(host -> fenced(remote, host, taken)).stream());
         return Stream.concat(members, remotes).toList();
     }

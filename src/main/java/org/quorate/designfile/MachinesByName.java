@@ -26,23 +26,24 @@ final class MachinesByName {
     /// @param said the keys that the file has at a resource
     static List<Primitive> completed(Topology topology, Function<Primitive, Set<String>> said) {
         Set<ElementId> taken = Stream.concat(topology.all(ClusterNode.class).map(ClusterNode::machine),
-                topology.all(Primitive.class).filter(each -> node(each).isPresent()).map(Primitive::machine))
+                topology.all(Primitive.class).filter(each -> node(topology, each).isPresent()).map(Primitive::machine))
                 .flatMap(Optional::stream).collect(Collectors.toSet());
         Map<String, List<Machine>> machines = topology.all(Machine.class).collect(Collectors.groupingBy(Machine::name));
         return topology.all(Primitive.class)
                 .filter(each -> each.machine().isEmpty() && !said.apply(each).contains(NodesByHost.AS_WRITTEN))
-                .flatMap(each -> machine(each, machines).filter(id -> !taken.contains(id)).map(id -> each.withMachine(Optional.of(id)))
+                .flatMap(each -> machine(topology, each, machines).filter(id -> !taken.contains(id))
+                        .map(id -> each.withMachine(Optional.of(id)))
                         .stream())
                 .toList();
     }
 
-    private static Optional<String> node(Primitive resource) {
-        return resource.isRemoteConnection() ? Optional.of(resource.name()) : resource.guestNode();
+    private static Optional<String> node(Topology topology, Primitive resource) {
+        return topology.isRemoteConnection(resource) ? Optional.of(resource.name()) : resource.guestNode();
     }
 
-    private static Optional<ElementId> machine(Primitive resource, Map<String, List<Machine>> machines) {
-        List<Machine> named = node(resource).map(machines::get).orElse(List.of()).stream()
-                .filter(each -> resource.isRemoteConnection() || each instanceof VirtualMachine).toList();
+    private static Optional<ElementId> machine(Topology topology, Primitive resource, Map<String, List<Machine>> machines) {
+        List<Machine> named = node(topology, resource).map(machines::get).orElse(List.of()).stream()
+                .filter(each -> topology.isRemoteConnection(resource) || each instanceof VirtualMachine).toList();
         return named.size() == 1 ? Optional.of(named.getFirst().id()) : Optional.empty();
     }
 }

@@ -69,7 +69,7 @@ final class NodePlatforms {
     private static Set<String> nodes(Topology topology) {
         Set<String> names = new HashSet<>(topology.all(ClusterNode.class).map(ClusterNode::name).toList());
         for (Primitive primitive : topology.all(Primitive.class).toList()) {
-            (primitive.isRemoteConnection() ? Optional.of(primitive.name()) : primitive.guestNode()).ifPresent(names::add);
+            (topology.isRemoteConnection(primitive) ? Optional.of(primitive.name()) : primitive.guestNode()).ifPresent(names::add);
         }
         return names;
     }

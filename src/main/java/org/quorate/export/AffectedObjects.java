@@ -83,7 +83,7 @@ public final class AffectedObjects {
         }
         for (Fate fate : outcome.fates()) {
             boolean isFenceDevice = facts.resources().find(fate.resource())
-                    .filter(resource -> resource instanceof Primitive primitive && primitive.isFenceDevice()).isPresent();
+                    .filter(resource -> resource instanceof Primitive primitive && facts.isFenceDevice(primitive)).isPresent();
             if (fate.turn() != Turn.KEPT && fate.turn() != Turn.IDLE && !isFenceDevice) {
                 fate.from().ifPresent(this::addNode);
                 fate.to().ifPresent(this::addNode);

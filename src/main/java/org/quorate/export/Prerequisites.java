@@ -118,7 +118,7 @@ public final class Prerequisites {
         Set<String> agents = new LinkedHashSet<>();
         for (ClusterElement element : written) {
             // The effective primitive has the agent of its template.
-            facts.topology().find(element.id(), Primitive.class).filter(primitive -> !primitive.isRemoteConnection())
+            facts.topology().find(element.id(), Primitive.class).filter(primitive -> !facts.isRemoteConnection(primitive))
                     .ifPresent(primitive -> agents.add(primitive.agent().toString()));
         }
         return listed("Install %s on each node that can run such a resource.", agents);

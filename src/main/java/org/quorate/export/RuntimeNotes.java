@@ -66,7 +66,7 @@ public final class RuntimeNotes {
 
     /// A selected node can have the attributes of any resource.
     private static boolean holdsStateOf(Element element, String writer, Facts facts) {
-        if (element instanceof Resource resource && !(resource instanceof Primitive primitive && primitive.isRemoteConnection())) {
+        if (element instanceof Resource resource && !(resource instanceof Primitive primitive && facts.isRemoteConnection(primitive))) {
             return isPartOf(writer, resource, facts);
         }
         return !(element instanceof Constraint);

@@ -64,7 +64,7 @@ public final class ParameterSpelling {
     }
 
     private static boolean acceptsHyphens(Primitive device, String name) {
-        if (!device.isFenceDevice() || !device.agent().type().startsWith("fence_") || name.startsWith("pcmk_")) {
+        if (!device.agent().isFenceAgent() || !device.agent().type().startsWith("fence_") || name.startsWith("pcmk_")) {
             return false;
         }
         Optional<AgentMetadata> metadata = AgentCatalogue.bundled().find(device.agent());

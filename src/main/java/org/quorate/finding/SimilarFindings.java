@@ -13,6 +13,7 @@ import org.quorate.model.ElementId;
 import org.quorate.model.Elements;
 import org.quorate.model.Names;
 import org.quorate.model.Primitive;
+import org.quorate.model.Topology;
 import org.quorate.text.Count;
 import org.quorate.text.Ranges;
 
@@ -62,7 +63,8 @@ public record SimilarFindings(List<Finding> findings) {
         Optional<String> option = finding.target().option();
         Optional<String> operation = finding.target().value().filter(_ -> option.equals(Optional.of(FindingTarget.OPERATION)));
         return finding.subjects().stream().findFirst().filter(_ -> finding.counterexample().isEmpty()).flatMap(elements::find)
-                .map(object -> object instanceof Primitive resource && resource.isRemoteConnection() ? "node" : Names.kind(object))
+                .map(object -> object instanceof Primitive resource && Topology.EMPTY.withElements(elements).isRemoteConnection(resource)
+                        ? "node" : Names.kind(object))
                 .map(kind -> new Fault(finding.rule(), finding.severity(), finding.caseId(), option, operation, finding.traits(), kind));
     }
 

@@ -30,7 +30,7 @@ final class KeptPlatforms {
         Topology topology = merged.topology();
         Set<String> nodes = new HashSet<>();
         for (Primitive primitive : topology.all(Primitive.class).toList()) {
-            if (primitive.isRemoteConnection()) {
+            if (topology.isRemoteConnection(primitive)) {
                 nodes.add(primitive.name());
             }
             primitive.guestNode().ifPresent(nodes::add);

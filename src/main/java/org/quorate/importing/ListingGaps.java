@@ -35,6 +35,7 @@ import org.quorate.model.Value;
 final class ListingGaps {
 
     private final Form form;
+    private final Topology topology;
     private final Set<String> kinds;
     /// whether it may be the output of some commands only
     private final boolean isPart;
@@ -44,8 +45,8 @@ final class ListingGaps {
 
     ListingGaps(Imported imported) {
         form = imported.form().orElse(Form.CIB);
-        Topology topology = imported.design().topology();
-        kinds = topology.all(ClusterElement.class).map(ListingGaps::kind).collect(Collectors.toSet());
+        topology = imported.design().topology();
+        kinds = topology.all(ClusterElement.class).map(this::kind).collect(Collectors.toSet());
         unknown = topology.cluster().unknown();
         named = topology.all(ClusterElement.class).map(ListingGaps::key).collect(Collectors.toSet());
         primitives = topology.all(Primitive.class).map(Primitive::name).toList();
@@ -54,8 +55,8 @@ final class ListingGaps {
     }
 
     /// as pcs has a command for each
-    private static String kind(ClusterElement element) {
-        return element instanceof Primitive primitive && primitive.isFenceDevice() ? "stonith" : Reimport.kind(element);
+    private String kind(ClusterElement element) {
+        return element instanceof Primitive primitive && topology.isFenceDevice(primitive) ? "stonith" : Reimport.kind(element);
     }
 
     private static String key(ClusterElement element) {
@@ -68,7 +69,7 @@ final class ListingGaps {
             case ClusterNode _ -> List.of(ClusterPart.NODES);
             case RemoteNodeEntry _ -> List.of(ClusterPart.NODE_ATTRIBUTES);
             case Template _ -> form == Form.SECTIONS ? List.of(ClusterPart.RESOURCES) : unknown;
-            case Primitive primitive when primitive.isFenceDevice() -> List.of(ClusterPart.FENCE_DEVICES);
+            case Primitive primitive when topology.isFenceDevice(primitive) -> List.of(ClusterPart.FENCE_DEVICES);
             case Resource _ -> List.of(ClusterPart.RESOURCES);
             case Constraint _ -> List.of(ClusterPart.CONSTRAINTS);
             case FencingLevel _ -> List.of(ClusterPart.FENCING_LEVELS);

@@ -33,7 +33,8 @@ final class Machines {
     static List<Element> before(List<Element> elements) {
         Machines machines = new Machines();
         elements.forEach(element -> machines.taken.add(element.id()));
-        List<Element> changed = elements.stream().map(machines::withMachine).toList();
+        Topology topology = Topology.EMPTY.withElements(Elements.of(elements));
+        List<Element> changed = elements.stream().map(element -> machines.withMachine(topology, element)).toList();
         List<Element> all = new ArrayList<>(machines.machines);
         all.addAll(changed);
         return all;
@@ -56,11 +57,12 @@ final class Machines {
         return known;
     }
 
-    private Element withMachine(Element element) {
+    private Element withMachine(Topology topology, Element element) {
         return switch (element) {
             case ClusterNode node -> node.withMachine(host(node.name()));
-            case Primitive primitive when primitive.isRemoteConnection() -> primitive.withMachine(host(primitive.name()));
-            case Primitive primitive when startsMachine(primitive) -> primitive.withMachine(virtualMachine(primitive.name()));
+            case Primitive primitive when topology.isRemoteConnection(primitive) -> primitive.withMachine(host(primitive.name()));
+            case Primitive primitive when startsMachine(topology.withInheritedAgent(primitive)) ->
+                    primitive.withMachine(virtualMachine(primitive.name()));
             default -> element;
         };
     }

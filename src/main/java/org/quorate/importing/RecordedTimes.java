@@ -41,7 +41,8 @@ public final class RecordedTimes {
 
     /// Returns the resources that would gain a time, with their new times. A time that the design specifies stays.
     public List<Primitive> completed(Design design) {
-        return design.topology().all(Primitive.class).filter(each -> !each.isFenceDevice() && !each.isRemoteConnection())
+        return design.topology().all(Primitive.class)
+                .filter(each -> !design.topology().isFenceDevice(each) && !design.topology().isRemoteConnection(each))
                 .filter(each -> !completed(each).equals(each.times())).map(each -> each.withTimes(completed(each))).toList();
     }
 

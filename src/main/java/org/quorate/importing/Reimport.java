@@ -133,7 +133,7 @@ final class Reimport {
 
     /// Empty unless the resource specifies the address of a remote or guest node.
     private static List<Object> socket(Primitive resource) {
-        boolean isRemote = resource.isRemoteConnection();
+        boolean isRemote = resource.agent().isRemoteAgent();
         Optional<String> address = isRemote ? resource.parameter("server") : resource.meta("remote-addr");
         Optional<String> port = isRemote ? resource.parameter("port") : resource.meta("remote-port");
         return address.isEmpty() ? List.of() : List.of(isRemote, address, port);

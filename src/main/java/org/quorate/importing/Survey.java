@@ -78,7 +78,7 @@ public record Survey(List<NamedText> files) {
         Map<String, ElementId> nodes = new LinkedHashMap<>();
         topology.all(ClusterNode.class).forEach(node -> node.machine().ifPresent(machine -> nodes.put(node.name(), machine)));
         topology.all(Primitive.class).forEach(primitive -> primitive.machine()
-                .ifPresent(machine -> (primitive.isRemoteConnection() ? Optional.of(primitive.name()) : primitive.guestNode())
+                .ifPresent(machine -> (topology.isRemoteConnection(primitive) ? Optional.of(primitive.name()) : primitive.guestNode())
                         .ifPresent(node -> nodes.put(node, machine))));
         return nodes;
     }

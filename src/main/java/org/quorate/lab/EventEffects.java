@@ -88,11 +88,12 @@ record EventEffects(Facts facts, Hardware hardware, ResourceStandIns resources) 
             case Event.StartFails start -> facts.resources().find(start.resource());
             case Event.StopFails stop -> facts.resources().find(stop.resource());
             case Event.Crash crash -> facts.topology().find(crash.part().element(), Resource.class)
-                    .filter(each -> !(each instanceof Primitive primitive && primitive.isRemoteConnection()));
+                    .filter(each -> !(each instanceof Primitive primitive && facts.isRemoteConnection(primitive)));
             default -> Optional.empty();
         };
         return subject.filter(each -> facts.resources().outermost(each) instanceof Bundle
-                || facts.resources().primitives(each).anyMatch(primitive -> primitive.isFenceDevice() || primitive.isRemoteConnection()))
+                || facts.resources().primitives(each)
+                        .anyMatch(primitive -> facts.isFenceDevice(primitive) || facts.isRemoteConnection(primitive)))
                 .map(each -> "The lab cannot make single operations of %s fail. Fail its hardware instead.".formatted(each.name()));
     }
 
@@ -106,12 +107,12 @@ record EventEffects(Facts facts, Hardware hardware, ResourceStandIns resources) 
 
     private void crash(Part part, Optional<String> node, List<NodeCommand> commands) {
         List<Primitive> affected = Stream.concat(primitives(part), facts.topology().all(Primitive.class)
-                .filter(each -> !each.isRemoteConnection() && each.machine().map(Part::of).equals(Optional.of(part)))).toList();
+                .filter(each -> !facts.isRemoteConnection(each) && each.machine().map(Part::of).equals(Optional.of(part)))).toList();
         if (affected.isEmpty()) {
             hardware.fail(part);
         }
         for (Primitive primitive : affected) {
-            if (primitive.isRemoteConnection()) {
+            if (facts.isRemoteConnection(primitive)) {
                 commands.add(signal(primitive.name(), "KILL"));
             } else {
                 resources.crash(primitive.name(), node);
@@ -139,7 +140,7 @@ record EventEffects(Facts facts, Hardware hardware, ResourceStandIns resources) 
 
     private boolean canRun(Primitive primitive, LabMachine node) {
         LabNetwork network = resources.network();
-        Optional<String> remote = primitive.isRemoteConnection() ? Optional.of(primitive.name()) : primitive.guestNode();
+        Optional<String> remote = facts.isRemoteConnection(primitive) ? Optional.of(primitive.name()) : primitive.guestNode();
         boolean canConnect = remote.flatMap(hardware::machine).stream()
                 .allMatch(server -> node.isClusterNode() && network.reaches(node, server));
         return hardware.supports(primitive) && canConnect && new AgentChecks(network, primitive, node.name()).allowStart();

@@ -183,7 +183,7 @@ final class LabCluster {
                 nodes.stream().filter(each -> each.status() == LabState.NodeStatus.UNCLEAN).map(LabState.NodeState::name).toList();
         Stream<LabState.Instance> internal = reports.instances().filter(each -> facts.resources().find(each.resource())
                 .orElse(null) instanceof Primitive primitive
-                && (primitive.isFenceDevice() || (primitive.isRemoteConnection() && isReachable(each))));
+                && (facts.isFenceDevice(primitive) || (facts.isRemoteConnection(primitive) && isReachable(each))));
         return new LabState(journal.elapsed(), isStable, hardware.outage(), reports.partitions(), nodes,
                 Stream.concat(resources.instances().stream(), internal)
                         .sorted(Comparator.comparing(LabState.Instance::resource).thenComparing(LabState.Instance::node)).toList(),

@@ -24,14 +24,14 @@ final class Stability {
         this.facts = facts;
         this.journal = journal;
         quiet = 5_000 + facts.topology().cluster().property("transition-delay").flatMap(Durations::millis).orElse(0L);
-        patience = MARGIN + quiet + facts.topology().all(Primitive.class).filter(each -> !each.isFenceDevice())
+        patience = MARGIN + quiet + facts.topology().all(Primitive.class).filter(each -> !facts.isFenceDevice(each))
                 .mapToLong(each -> longestSilence(facts, each)).reduce(facts.totem().detection() + MARGIN, Math::max);
     }
 
     /// Returns how long Pacemaker can take to notice a resource's failure, or to give up on a connection.
     private static long longestSilence(Facts facts, Primitive primitive) {
         long interval = Actions.monitors(primitive).mapToLong(each -> Durations.millis(each.interval()).orElse(0L)).max().orElse(0);
-        if (!primitive.isRemoteConnection() && primitive.guestNode().isEmpty()) {
+        if (!facts.isRemoteConnection(primitive) && primitive.guestNode().isEmpty()) {
             return interval;
         }
         return Math.max(interval + facts.actions().timeout(primitive, "monitor").orElse(MARGIN),
@@ -44,7 +44,7 @@ final class Stability {
         if (reconnection.isPresent()) {
             return reconnection.filter(each -> !each.returnsByItself()).map(each -> each.round(each.holders().size())).orElse(0L);
         }
-        return facts.resources().find(resource).orElse(null) instanceof Primitive primitive && !primitive.isFenceDevice()
+        return facts.resources().find(resource).orElse(null) instanceof Primitive primitive && !facts.isFenceDevice(primitive)
                 ? facts.actions().timeout(primitive, "start").orElse(MARGIN) : 0;
     }
 

@@ -70,7 +70,7 @@ final class ManagedBoxes {
 
     /// Whether the resource is a virtual machine that is drawn as one.
     private boolean isMachine(Primitive primitive) {
-        return !primitive.isFenceDevice() && !primitive.isRemoteConnection()
+        return !topology.isFenceDevice(primitive) && !topology.isRemoteConnection(primitive)
                 && (primitive.guestNode().isPresent() || machine(primitive).isPresent());
     }
 
@@ -126,7 +126,7 @@ final class ManagedBoxes {
     }
 
     private boolean isService(Primitive primitive) {
-        return !primitive.isFenceDevice() && !primitive.isRemoteConnection() && !isMachine(primitive);
+        return !topology.isFenceDevice(primitive) && !topology.isRemoteConnection(primitive) && !isMachine(primitive);
     }
 
     /// @param suffix of the instance names: empty, or `:1`

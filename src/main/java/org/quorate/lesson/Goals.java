@@ -60,13 +60,13 @@ public record Goals(List<String> gone, List<String> found, Severity clean, Map<K
     public enum Kind {
         CLUSTER_NODE("cluster node", Term.CLUSTER_NODE, topology -> topology.all(ClusterNode.class).map(Element::name)),
         REMOTE_NODE("remote node", Term.REMOTE_NODE,
-                topology -> primitives(topology).filter(Primitive::isRemoteConnection).map(Element::name)),
+                topology -> primitives(topology).filter(topology::isRemoteConnection).map(Element::name)),
         GUEST_NODE("guest node", Term.GUEST_NODE, topology -> primitives(topology).flatMap(primitive -> primitive.guestNode().stream())),
         OPAQUE_MACHINE("opaque machine", Term.OPAQUE_VM, topology -> primitives(topology).filter(Kind::isOpaque)
                 .map(primitive -> primitive.machine().map(ElementId::value).orElse(primitive.name()))),
         FENCE_DEVICE("fence device", Term.FENCE_DEVICE,
-                topology -> primitives(topology).filter(Primitive::isFenceDevice).map(Element::name)),
-        SERVICE("service", Term.SERVICE, topology -> primitives(topology).filter(Kind::isService).map(Element::name)),
+                topology -> primitives(topology).filter(topology::isFenceDevice).map(Element::name)),
+        SERVICE("service", Term.SERVICE, topology -> primitives(topology).filter(each -> isService(topology, each)).map(Element::name)),
         QUORUM_DEVICE("quorum device", Term.QUORUM_DEVICE, topology -> topology.all(QuorumDevice.class).map(Element::name));
 
         private final String word;
@@ -91,8 +91,8 @@ public record Goals(List<String> gone, List<String> found, Severity clean, Map<K
             return isMachine(primitive) && primitive.guestNode().isEmpty();
         }
 
-        private static boolean isService(Primitive primitive) {
-            return !isMachine(primitive) && !primitive.isFenceDevice() && !primitive.isRemoteConnection();
+        private static boolean isService(Topology topology, Primitive primitive) {
+            return !isMachine(primitive) && !topology.isFenceDevice(primitive) && !topology.isRemoteConnection(primitive);
         }
 
         /// The key in `lesson.yaml`.

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// A single resource: a service, a virtual machine, a remote node's connection, a fence device.
+/// Its agent can be in a template, so only a [Topology] can tell which of these it is.
 ///
 /// @param name    the CIB id
 /// @param agent   [AgentName#OF_TEMPLATE] where the template says it
@@ -53,17 +54,6 @@ public record Primitive(ElementId id, String name, AgentName agent, Optional<Str
         }
     }
 
-    /// Whether its own agent is a fence agent. The facts give each primitive the agent of its template; for a design as it is
-    /// stored, use [Topology#isFenceDevice].
-    public boolean isFenceDevice() {
-        return agent.isFenceAgent();
-    }
-
-    /// Whether it is the connection to a remote node (`ocf:pacemaker:remote`).
-    public boolean isRemoteConnection() {
-        return agent.standard().equals("ocf") && agent.provider().equals(Optional.of("pacemaker")) && agent.type().equals("remote");
-    }
-
     public Optional<String> parameter(String name) {
         return NvSet.text(instanceAttributes, name);
     }
@@ -72,7 +62,7 @@ public record Primitive(ElementId id, String name, AgentName agent, Optional<Str
         return NvSet.text(metaAttributes, name);
     }
 
-    /// The name of the guest node that it makes, by its `remote-node` meta attribute.
+    /// The name of the guest node that it makes, by its `remote-node` meta attribute. Pacemaker never inherits or shares that.
     public Optional<String> guestNode() {
         return meta("remote-node");
     }

@@ -79,7 +79,8 @@ public enum Term {
             case ClusterNode _ -> CLUSTER_NODE;
             case RemoteNodeEntry _ -> NODE_ENTRY;
             case QuorumDevice _ -> QUORUM_DEVICE;
-            case Primitive primitive -> primitive.isFenceDevice() ? FENCE_DEVICE : primitive.isRemoteConnection() ? CONNECTION : SERVICE;
+            case Primitive primitive -> primitive.agent().isFenceAgent()
+                    ? FENCE_DEVICE : primitive.agent().isRemoteAgent() ? CONNECTION : SERVICE;
             case Group _ -> GROUP;
             case Clone _ -> CLONE;
             case Bundle _ -> BUNDLE;

@@ -63,12 +63,12 @@ public record Topology(Elements elements, Cluster cluster, Intentions intentions
 
     /// Whether a primitive has a fence agent, of its own or from its template.
     public boolean isFenceDevice(Primitive primitive) {
-        return withInheritedAgent(primitive).isFenceDevice();
+        return withInheritedAgent(primitive).agent().isFenceAgent();
     }
 
     /// Whether a primitive is the connection to a remote node, by its own agent or that of its template.
     public boolean isRemoteConnection(Primitive primitive) {
-        return withInheritedAgent(primitive).isRemoteConnection();
+        return withInheritedAgent(primitive).agent().isRemoteAgent();
     }
 
     /// Returns a primitive with the agent of its template, if it has none of its own and this topology has the template.

@@ -266,7 +266,7 @@ public final class AcceptanceTests {
     private List<Trial> ofEachKind() {
         List<Trial> trials = new ArrayList<>();
         Map<String, String> placement = review.whatIf().running().placement();
-        running(placement, primitive -> primitive.guestNode().isEmpty() && !primitive.isRemoteConnection())
+        running(placement, primitive -> primitive.guestNode().isEmpty() && !review.facts().isRemoteConnection(primitive))
                 .min(Comparator.<Primitive, Boolean>comparing(
                         service -> deeds.of(crash(service), List.of(), placement).stream().noneMatch(Deed::isCommand))
                         .thenComparing(ServiceFailure::isAid))
@@ -276,7 +276,8 @@ public final class AcceptanceTests {
         List<Node> members = review.facts().nodes().clusterNodes();
         // the one with the most services, or else one with a guest, so that the failover that counts is seen
         Function<Node, Stream<Primitive>> load =
-                node -> running(placement, each -> !each.isRemoteConnection() && node.name().equals(placement.get(each.name())));
+                node -> running(placement,
+                        each -> !review.facts().isRemoteConnection(each) && node.name().equals(placement.get(each.name())));
         members.stream().min(Comparator.<Node>comparingLong(node -> -load.apply(node).filter(each -> each.guestNode().isEmpty()).count())
                 .thenComparing(node -> load.apply(node).findAny().isEmpty())).ifPresent(node -> {
                     trials.add(trial("A cluster node fails", new Event.Fail(Part.of(node.machine().orElse(node.element())))));
@@ -331,7 +332,8 @@ public final class AcceptanceTests {
 
     private Stream<Primitive> running(Map<String, String> placement, Predicate<Primitive> kind) {
         return review.design().topology().all(Primitive.class)
-                .filter(primitive -> !primitive.isFenceDevice() && kind.test(primitive) && placement.containsKey(primitive.name()));
+                .filter(primitive -> !review.facts().isFenceDevice(primitive) && kind.test(primitive)
+                        && placement.containsKey(primitive.name()));
     }
 
     /// The device that is tried first, where another way is left without it.
@@ -434,7 +436,7 @@ public final class AcceptanceTests {
     /// the loss of fence devices, of which the fencing tells
     private boolean isOfDevices(TimelineStep step) {
         return step.kind() == Kind.LOSS && !step.elements().isEmpty() && step.elements().stream()
-                .allMatch(id -> review.design().topology().find(id, Primitive.class).filter(Primitive::isFenceDevice).isPresent());
+                .allMatch(id -> review.design().topology().find(id, Primitive.class).filter(review.facts()::isFenceDevice).isPresent());
     }
 
     /// Many steps of one kind as one line, which is done when the last of them is.

@@ -90,7 +90,7 @@ record Applying(Comparison comparison, List<String> sources, List<Finding> refut
         List<String> devices = comparison.changes().stream().filter(change -> change.kind() != ObjectChange.Kind.REMOVED)
                 .filter(change -> change.values().stream().anyMatch(value -> TARGETS.contains(value.key().option())))
                 .flatMap(change -> comparison.after().topology().find(change.element(), Primitive.class).stream())
-                .filter(Primitive::isFenceDevice).map(Primitive::name).toList();
+                .filter(comparison.after().topology()::isFenceDevice).map(Primitive::name).toList();
         return devices.isEmpty() ? Optional.empty()
                 : Optional.of("Before you run the script, check that the changed targets of %s refer to the correct hosts."
                         .formatted(Ranges.of(devices)));

@@ -125,7 +125,7 @@ final class FailureInjection {
     /// Ends each running instance of a resource, or only the one on the given node.
     private List<Deed> crash(Part part, Optional<String> at, Map<String, String> placement) {
         Optional<Resource> resource = review.facts().topology().find(part.element(), Resource.class)
-                .filter(each -> !(each instanceof Primitive primitive && primitive.isRemoteConnection()));
+                .filter(each -> !(each instanceof Primitive primitive && review.facts().isRemoteConnection(primitive)));
         if (resource.isEmpty()) {
             return List.of(Deed.command(name(part), CRASH));
         }
@@ -178,7 +178,7 @@ final class FailureInjection {
                         Deed.byHand("Power off all VMs in %s at the same time, without a shutdown.".formatted(name));
                 case VirtualMachine vm -> Deed.command(vm.host().flatMap(review.design().topology()::find).map(Element::name)
                         .or(() -> host(vm)).orElse("its host"), "virsh destroy " + word(vm.name()));
-                case Primitive device when device.isFenceDevice() ->
+                case Primitive device when review.facts().isFenceDevice(device) ->
                         Deed.byHand("Unplug the network cable of the hardware that fence device %s connects to.".formatted(name));
                 case Element _ when isNode(part) -> Deed.command(name, CRASH);
                 case QuorumDevice device -> Deed.command(device.host().orElse(name), "systemctl stop corosync-qnetd");

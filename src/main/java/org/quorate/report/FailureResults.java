@@ -96,7 +96,8 @@ final class FailureResults {
     private boolean isManaged(Part part) {
         Element element = review.design().topology().find(part.element()).orElse(null);
         return part.aspect() == Part.Aspect.WHOLE
-                && (element instanceof VirtualMachine || (element instanceof Primitive resource && !resource.isFenceDevice()));
+                && (element instanceof VirtualMachine
+                        || (element instanceof Primitive resource && !review.facts().isFenceDevice(resource)));
     }
 
     private void add(GoalFailure failure, List<GoalTrial> trials, boolean losesQuorum) {

@@ -123,7 +123,7 @@ final class FoundSection {
         Set<String> occupied = placement.nodes().values().stream().flatMap(Optional::stream).collect(Collectors.toSet());
         for (String instance : placement.nodes().keySet()) {
             String name = instance.replaceFirst(":\\d+$", "");
-            boolean isConnection = facts.topology().named(Primitive.class, name).map(Primitive::isRemoteConnection)
+            boolean isConnection = facts.topology().named(Primitive.class, name).map(facts::isRemoteConnection)
                     .orElseGet(() -> found.condition(name).isPresent() || occupied.contains(name));
             String role = placement.node(instance).flatMap(found::fencing).isPresent() ? " (unclean, was promoted)" : " (promoted)";
             String label = name + (isConnection ? " (connection)" : placement.promoted().contains(instance) ? role : "");

@@ -190,7 +190,8 @@ public record Review(
     private static Map<String, Set<String>> elsewhere(Facts facts, WhatIf begun) {
         Placement fresh = Placement.estimate(facts);
         Map<String, Set<String>> byNode = new TreeMap<>();
-        facts.topology().all(Primitive.class).filter(each -> !each.isFenceDevice() && !each.isRemoteConnection()).map(Primitive::name)
+        facts.topology().all(Primitive.class).filter(each -> !facts.isFenceDevice(each) && !facts.isRemoteConnection(each))
+                .map(Primitive::name)
                 .forEach(name -> Optional.ofNullable(begun.running().placement().get(name))
                         .filter(node -> fresh.node(name).filter(other -> !other.equals(node)).isPresent())
                         .ifPresent(node -> byNode.computeIfAbsent(node, _ -> new LinkedHashSet<>())

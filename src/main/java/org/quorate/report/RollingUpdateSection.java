@@ -173,7 +173,7 @@ final class RollingUpdateSection {
     }
 
     private boolean isConnection(Fate fate) {
-        return review.design().topology().named(Primitive.class, fate.resource()).filter(Primitive::isRemoteConnection).isPresent();
+        return review.design().topology().named(Primitive.class, fate.resource()).filter(review.facts()::isRemoteConnection).isPresent();
     }
 
     private static String names(List<Fate> fates) {

@@ -45,11 +45,11 @@ record DoubtScope(Facts facts, Finding finding, GoalImpact impact, List<Resource
     private static DoubtScope ofPart(Facts facts, Rules rules, Finding finding) {
         List<Resource> named = finding.subjects().stream().flatMap(subject -> resourceNames(facts, subject))
                 .flatMap(name -> facts.resources().find(name).stream()).map(facts.resources()::outermost).distinct().toList();
-        Set<String> devices = named.stream().flatMap(facts.resources()::primitives).filter(Primitive::isFenceDevice).map(Primitive::name)
+        Set<String> devices = named.stream().flatMap(facts.resources()::primitives).filter(facts::isFenceDevice).map(Primitive::name)
                 .collect(Collectors.toSet());
         Set<String> nodes = finding.subjects().stream().flatMap(subject -> node(facts, subject).stream()).collect(Collectors.toSet());
         boolean namesOnlyDevices =
-                !named.isEmpty() && named.stream().flatMap(facts.resources()::primitives).allMatch(Primitive::isFenceDevice);
+                !named.isEmpty() && named.stream().flatMap(facts.resources()::primitives).allMatch(facts::isFenceDevice);
         GoalImpact listed = lacksCapacity(finding) ? GoalImpact.NODE_LOSS : rules.goalImpact(finding);
         GoalImpact impact = namesOnlyDevices && !devices.isEmpty() && listed.isDoubt() ? GoalImpact.FENCING : listed;
         return new DoubtScope(facts, finding, impact, ABOUT_NODES.contains(impact) ? List.of() : named, devices, nodes);
@@ -95,7 +95,7 @@ record DoubtScope(Facts facts, Finding finding, GoalImpact impact, List<Resource
 
     /// Returns the nodes where a service, a resource that it needs, or the VM of its guest node can run.
     Set<String> places(Resource service) {
-        return facts.resources().topLevel().filter(each -> !(each instanceof Primitive primitive && primitive.isRemoteConnection()))
+        return facts.resources().topLevel().filter(each -> !(each instanceof Primitive primitive && facts.isRemoteConnection(primitive)))
                 .filter(each -> needs(service, each) || mayRunOn(service, each))
                 .flatMap(each -> facts.colocations().places(each, facts.locations()).stream()).map(Node::name).collect(Collectors.toSet());
     }
@@ -134,7 +134,7 @@ record DoubtScope(Facts facts, Finding finding, GoalImpact impact, List<Resource
     }
 
     private boolean providesNode(Primitive provider, Resource service) {
-        Optional<String> node = provider.isRemoteConnection() ? Optional.of(provider.name()) : provider.guestNode();
+        Optional<String> node = facts.isRemoteConnection(provider) ? Optional.of(provider.name()) : provider.guestNode();
         return node.flatMap(facts.nodes()::find).filter(each -> facts.locations().allowed(service).contains(each)).isPresent();
     }
 

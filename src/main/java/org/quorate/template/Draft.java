@@ -88,7 +88,8 @@ final class Draft {
 
     /// Makes the fence devices so far give up after one attempt, so that the next fencing level starts sooner.
     void fenceWithoutRetries() {
-        elements.replaceAll(element -> element instanceof Primitive device && device.isFenceDevice() ? withoutRetries(device) : element);
+        elements.replaceAll(element -> element instanceof Primitive device && device.agent().isFenceAgent()
+                ? withoutRetries(device) : element);
     }
 
     /// A level with two PDUs uses `off` in place of `reboot`.

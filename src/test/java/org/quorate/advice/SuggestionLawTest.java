@@ -92,7 +92,7 @@ class SuggestionLawTest {
 
     private static boolean canBeMissing(Element element) {
         return element instanceof FencingLevel || element instanceof QuorumDevice || element instanceof Pdu || element instanceof Switch || element instanceof SiteLink
-                || element instanceof Primitive primitive && primitive.isFenceDevice();
+                || element instanceof Primitive primitive && primitive.agent().isFenceAgent();
     }
 
     private static List<List<Event>> instants(Design design, Random random) {

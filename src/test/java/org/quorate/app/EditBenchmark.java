@@ -108,7 +108,7 @@ public final class EditBenchmark extends WindowBenchmark {
 
     private void edit() {
         Primitive guest = window.work().session().design().topology().all(Primitive.class)
-                .filter(each -> each.guestNode().isPresent() || each.isRemoteConnection())
+                .filter(each -> each.guestNode().isPresent() || each.agent().isRemoteAgent())
                 .skip(times.size() / 2).findFirst().orElseThrow();
         Optional<Value> role = times.size() % 2 == 0 ? Optional.of(Value.of("Stopped")) : Optional.empty();
         edits++;

@@ -158,7 +158,7 @@ class EveryKeyInTheWindowTest {
     }
 
     private static boolean isFenceDevice(Element element) {
-        return element instanceof Primitive primitive && primitive.isFenceDevice();
+        return element instanceof Primitive primitive && primitive.agent().isFenceAgent();
     }
 
     private static Design only(Design design, Predicate<Element> kept) {

@@ -52,7 +52,8 @@ class ReleasedDesignEditsTest {
         DesignText.Parsed old = DesignFile.read(file);
         Design edited = withAcceptedFinding(old.design());
         Optional<Primitive> service = edited.topology().all(Primitive.class)
-                .filter(resource -> !resource.isFenceDevice() && !resource.isRemoteConnection()).findFirst();
+                .filter(resource -> !old.design().topology().isFenceDevice(resource)
+                        && !old.design().topology().isRemoteConnection(resource)).findFirst();
         if (service.isPresent()) {
             edited = Edit.rename(service.get().id(), "renamed").apply(edited);
         }

@@ -139,7 +139,7 @@ class DiffDrawingsTest {
 
     private static DiffDrawings withoutTwoDevicesAndOthersChanged(Function<Design, Scene> scene) {
         Design before = before();
-        List<Primitive> devices = before.topology().all(Primitive.class).filter(Primitive::isFenceDevice).toList();
+        List<Primitive> devices = before.topology().all(Primitive.class).filter(before.topology()::isFenceDevice).toList();
         Design after =
                 Edit.remove("", devices.stream().filter(device -> device.name().startsWith("fence-pdu-c")).map(Primitive::id).toList())
                         .apply(before);

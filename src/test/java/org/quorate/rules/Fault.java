@@ -147,7 +147,8 @@ record Fault(String name, Design design) {
         }
 
         private Primitive service() {
-            return Fault.any(design.topology().all(Primitive.class).filter(each -> !each.isFenceDevice()).toList(), random);
+            return Fault.any(design.topology().all(Primitive.class).filter(each -> !design.topology().isFenceDevice(each)).toList(),
+                    random);
         }
 
         private <E extends Element> E any(Class<E> type) {

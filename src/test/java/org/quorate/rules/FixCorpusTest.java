@@ -147,7 +147,8 @@ class FixCorpusTest {
             Design original, Fixer.Fixed fixed) {
         Optional<StartedCluster> after = simulation.apply(folder, changed);
         Set<String> missing = new TreeSet<>();
-        original.topology().all(Primitive.class).filter(each -> !each.isFenceDevice()).forEach(each -> missing.add(each.name()));
+        original.topology().all(Primitive.class).filter(each -> !original.topology().isFenceDevice(each))
+                .forEach(each -> missing.add(each.name()));
         after.ifPresent(cluster -> missing.removeAll(cluster.running()));
         if (after.isEmpty() || !missing.isEmpty()) {
             Optional<StartedCluster> before = simulation.apply(folder, cib);

@@ -98,7 +98,8 @@ final class RemedyLaw {
             }
             return assignment.places().entrySet().stream().filter(place -> place.getValue().runs())
                     .map(place -> Assignment.resource(place.getKey()))
-                    .filter(name -> design.topology().named(Primitive.class, name).filter(found -> !found.isFenceDevice()).isPresent())
+                    .filter(name -> design.topology().named(Primitive.class, name).filter(found -> !design.topology().isFenceDevice(found))
+                            .isPresent())
                     .map(ids::get).collect(Collectors.toSet());
         }
 

@@ -27,7 +27,7 @@ final class AllowElsewhere implements Cure {
     public List<Candidate> against(Trouble trouble) {
         List<Candidate> candidates = new ArrayList<>();
         for (Resource resource : trouble.resources()) {
-            if (resource instanceof Primitive primitive && primitive.isRemoteConnection()) {
+            if (resource instanceof Primitive primitive && trouble.topology().isRemoteConnection(primitive)) {
                 freeingConnections(primitive, trouble).ifPresent(candidates::add);
                 continue;
             }
@@ -44,7 +44,7 @@ final class AllowElsewhere implements Cure {
         List<Node> usable = trouble.usable().filter(Node::isClusterNode).toList();
         List<String> names = new ArrayList<>();
         List<Edit> edits = new ArrayList<>();
-        for (Primitive connection : facts.topology().all(Primitive.class).filter(Primitive::isRemoteConnection).toList()) {
+        for (Primitive connection : facts.topology().all(Primitive.class).filter(facts::isRemoteConnection).toList()) {
             if (usable.stream().noneMatch(node -> facts.locations().allows(connection, node))) {
                 new Admission(facts, connection).adding(usable).ifPresent(edit -> {
                     names.add(connection.name());

@@ -29,7 +29,7 @@ public final class OwnerDecisions {
 
     private static boolean keepsResources(Facts before, Facts after) {
         return before.topology().all(Primitive.class)
-                .allMatch(each -> each.isFenceDevice() || after.topology().find(each.id()).isPresent());
+                .allMatch(each -> before.topology().isFenceDevice(each) || after.topology().find(each.id()).isPresent());
     }
 
     /// Storage inside a machine follows that machine.

@@ -50,7 +50,7 @@ final class UseRedundantAddress implements Cure {
                     .flatMap(machine -> redundantAddress(machine, network));
             if (address.isPresent()) {
                 Primitive written = trouble.topology().find(remote.resource().id(), Primitive.class).orElseThrow();
-                connections.add(ConnectionPorts.withAddress(written, address.get()));
+                connections.add(ConnectionPorts.withAddress(trouble.topology(), written, address.get()));
                 nodes.add(remote.node().name());
                 addresses.add(address.get());
             }

@@ -48,11 +48,11 @@ public final class AgentValues {
     private static Optional<Unfit> unfit(Primitive primitive, Parameter parameter, String value) {
         String type = primitive.agent().type();
         // agents in Python read words in any case
-        boolean isScript = !primitive.isFenceDevice() && !type.startsWith("azure-") && !type.startsWith("gcp-");
+        boolean isScript = !primitive.agent().isFenceAgent() && !type.startsWith("azure-") && !type.startsWith("gcp-");
         Optional<String> expected = switch (parameter.type()) {
             case BOOLEAN ->
                     Optional.of("true or false").filter(_ -> !value.matches(FALSE) && !value.matches(isScript ? AgentSetting.TRUE : FLAG));
-            case INTEGER -> Optional.of("an integer").filter(_ -> !primitive.isFenceDevice() && !value.matches("\\s*[+-]?\\d+\\s*")
+            case INTEGER -> Optional.of("an integer").filter(_ -> !primitive.agent().isFenceAgent() && !value.matches("\\s*[+-]?\\d+\\s*")
                     && !isPingTimeout(primitive, parameter, value));
             case SELECT -> Optional.of("one of " + String.join(", ", parameter.choices())).filter(_ -> !parameter.choices().isEmpty()
                     && parameter.choices().stream().noneMatch(value.strip()::equalsIgnoreCase) && !FenceValues.judges(parameter.name()));

@@ -128,7 +128,7 @@ public record Misplaced(Optional<Resource> owner, String option, String stands, 
     }
 
     private static boolean reads(Primitive primitive, String option) {
-        return primitive.isFenceDevice() && OptionCatalogue.FENCE_DEVICE.find(option).isPresent() || AgentCatalogue.bundled()
+        return primitive.agent().isFenceAgent() && OptionCatalogue.FENCE_DEVICE.find(option).isPresent() || AgentCatalogue.bundled()
                 .find(primitive.agent()).stream().flatMap(agent -> agent.parameters().stream())
                 .anyMatch(each -> each.name().equals(option));
     }

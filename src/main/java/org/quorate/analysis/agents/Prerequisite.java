@@ -39,7 +39,7 @@ public record Prerequisite(Primitive user, String what, Primitive bringer, Strin
         Map<String, List<Primitive>> bringers = new HashMap<>();
         facts.topology().all(Primitive.class).forEach(
                 each -> brought.apply(facts.agent(each)).forEach(what -> bringers.computeIfAbsent(what, _ -> new ArrayList<>()).add(each)));
-        return facts.topology().all(Primitive.class).filter(user -> !bringers.isEmpty() && !user.isFenceDevice()).flatMap(user -> {
+        return facts.topology().all(Primitive.class).filter(user -> !bringers.isEmpty() && !facts.isFenceDevice(user)).flatMap(user -> {
             Map<String, Prerequisite> found = new LinkedHashMap<>();
             List<String> own = brought.apply(facts.agent(user)).toList();
             used.apply(user).forEach(what -> around(what).filter(place -> !own.contains(place))
@@ -89,7 +89,7 @@ public record Prerequisite(Primitive user, String what, Primitive bringer, Strin
 
     /// The disks of the virtual machine that a resource starts. A remote connection starts no machine.
     private static Stream<String> disks(Primitive primitive, Topology topology) {
-        return topology.find(primitive.machine(), VirtualMachine.class).filter(_ -> !primitive.isRemoteConnection()).stream()
+        return topology.find(primitive.machine(), VirtualMachine.class).filter(_ -> !topology.isRemoteConnection(primitive)).stream()
                 .flatMap(vm -> vm.disks().stream());
     }
 

@@ -91,7 +91,7 @@ public final class RequiredResources {
 
     /// The networks of these clouds do not listen to ARP. An agent of one's own may tell them.
     private Optional<Lack> inCloud() {
-        boolean isTold = facts.topology().all(Primitive.class).filter(each -> !each.isFenceDevice())
+        boolean isTold = facts.topology().all(Primitive.class).filter(each -> !facts.isFenceDevice(each))
                 .anyMatch(each -> facts.agent(each).is(AgentTrait.ADDRESS) && Platform.of(facts.agent(each)).isPresent()
                         || each.agent().type().equals("anything") || each.agent().type().startsWith("haproxy")
                         || each.agent().provider().filter(name -> !Set.of("heartbeat", "pacemaker", "suse", "linbit").contains(name))

@@ -107,7 +107,7 @@ public final class Capacity {
     }
 
     private static boolean isMachine(Primitive primitive) {
-        return !primitive.isRemoteConnection() && (primitive.guestNode().isPresent() || primitive.machine().isPresent());
+        return !primitive.agent().isRemoteAgent() && (primitive.guestNode().isPresent() || primitive.machine().isPresent());
     }
 
     private boolean isInside(Primitive service) {

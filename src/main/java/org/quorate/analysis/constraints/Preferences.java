@@ -113,7 +113,7 @@ public final class Preferences {
     ///
     /// Source: lib/pacemaker/pcmk_sched_primitive.c (`rsc_avoids_remote_nodes`)
     public static boolean runsOnClusterNodesOnly(Primitive primitive) {
-        return primitive.isFenceDevice() || primitive.isRemoteConnection() || primitive.guestNode().isPresent();
+        return primitive.agent().isFenceAgent() || primitive.agent().isRemoteAgent() || primitive.guestNode().isPresent();
     }
 
     /// The constraints that give a resource, or its promoted role, at most this score on a node.

@@ -20,7 +20,7 @@ public record Probes(long count, List<Resource> everywhere) {
         List<Resource> everywhere = resources.topLevel().filter(resource -> locations.isLookedForEverywhere(resource))
                 .filter(resource -> resources.primitives(resource).noneMatch(Preferences::runsOnClusterNodesOnly)).toList();
         long clusterNodes = nodes.of(Node.Kind.CLUSTER).count();
-        long count = resources.topLevel().flatMap(resources::primitives).filter(primitive -> !primitive.isFenceDevice())
+        long count = resources.topLevel().flatMap(resources::primitives).filter(primitive -> !primitive.agent().isFenceAgent())
                 .mapToLong(primitive -> Preferences.runsOnClusterNodesOnly(primitive) ? clusterNodes
                         : locations.isLookedForEverywhere(primitive) ? nodes.all().size() : locations.allowed(primitive).size()).sum();
         return new Probes(count, everywhere);

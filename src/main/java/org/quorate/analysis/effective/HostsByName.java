@@ -30,7 +30,7 @@ public final class HostsByName {
         topology.all(ClusterNode.class).flatMap(node -> node.machine().stream()).forEach(taken::add);
         Map<String, ElementId> free = new HashMap<>();
         topology.all(Host.class).filter(host -> !taken.contains(host.id())).forEach(host -> free.putIfAbsent(host.name(), host.id()));
-        topology.all(Primitive.class).filter(each -> each.isRemoteConnection() || each.guestNode().isPresent())
+        topology.all(Primitive.class).filter(each -> topology.isRemoteConnection(each) || each.guestNode().isPresent())
                 .flatMap(each -> each.machine().stream()).forEach(taken::add);
         topology.all(VirtualMachine.class).filter(vm -> !taken.contains(vm.id())).forEach(vm -> free.putIfAbsent(vm.name(), vm.id()));
         List<ClusterNode> found = silent.stream().filter(node -> free.containsKey(node.name()))

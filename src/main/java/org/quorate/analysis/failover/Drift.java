@@ -26,6 +26,6 @@ public final class Drift {
 
     /// Whether the cluster runs it for its users: it is no fence device, and no connection to a node.
     public static boolean isService(Primitive primitive) {
-        return !primitive.isFenceDevice() && !primitive.isRemoteConnection() && primitive.guestNode().isEmpty();
+        return !primitive.agent().isFenceAgent() && !primitive.agent().isRemoteAgent() && primitive.guestNode().isEmpty();
     }
 }

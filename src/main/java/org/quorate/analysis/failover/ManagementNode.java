@@ -20,7 +20,7 @@ public final class ManagementNode {
     /// Whether there is such a node, and it can run only connections and fence devices. Fencing it would recover nothing.
     public static boolean runsNoService(Facts facts) {
         return of(facts).filter(node -> facts.resources().topLevel().filter(resource -> facts.locations().allows(resource, node))
-                .allMatch(resource -> resource instanceof Primitive each && (each.isFenceDevice() || each.isRemoteConnection())))
+                .allMatch(resource -> resource instanceof Primitive each && (facts.isFenceDevice(each) || facts.isRemoteConnection(each))))
                 .isPresent();
     }
 }

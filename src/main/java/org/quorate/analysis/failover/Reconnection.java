@@ -40,7 +40,7 @@ public record Reconnection(Primitive connection, List<String> holders, long inte
 
     /// Returns empty unless the name is that of a remote node.
     public static Optional<Reconnection> of(Facts facts, String node) {
-        if (facts.resources().find(node).orElse(null) instanceof Primitive connection && connection.isRemoteConnection()
+        if (facts.resources().find(node).orElse(null) instanceof Primitive connection && facts.isRemoteConnection(connection)
                 && facts.nodes().find(node).filter(found -> found.kind() == Node.Kind.REMOTE).isPresent()) {
             return Optional.of(facts.keep(Reconnection.class, node, () -> read(facts, connection)));
         }

@@ -32,7 +32,7 @@ public final class PortSwitches {
 
     public PortSwitches(Topology topology) {
         this.topology = topology;
-        managed = topology.all(Primitive.class).filter(each -> !each.isRemoteConnection()).flatMap(each -> each.machine().stream())
+        managed = topology.all(Primitive.class).filter(each -> !topology.isRemoteConnection(each)).flatMap(each -> each.machine().stream())
                 .collect(Collectors.toSet());
         unlisted = topology.all(Switch.class).filter(device -> device.networks().isEmpty()).map(Switch::id)
                 .collect(Collectors.toCollection(LinkedHashSet::new));

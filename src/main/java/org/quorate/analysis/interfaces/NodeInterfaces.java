@@ -49,7 +49,8 @@ public final class NodeInterfaces {
     private NodeInterfaces(Facts facts) {
         this.facts = facts;
         createsInterfaces = facts.primitives(AgentTrait.INTERFACE).findAny().isPresent();
-        facts.topology().all(Primitive.class).filter(each -> !each.isFenceDevice() && !each.isRemoteConnection()).forEach(this::add);
+        facts.topology().all(Primitive.class).filter(each -> !facts.isFenceDevice(each) && !facts.isRemoteConnection(each))
+                .forEach(this::add);
     }
 
     public static NodeInterfaces of(Facts facts) {

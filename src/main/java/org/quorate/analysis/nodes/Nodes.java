@@ -60,7 +60,7 @@ public final class Nodes {
     }
 
     private static void addNode(Primitive primitive, List<Node> all, Map<ElementId, MachineRole> roles) {
-        if (primitive.isRemoteConnection()) {
+        if (primitive.agent().isRemoteAgent()) {
             all.add(new Node(primitive.name(), Node.Kind.REMOTE, primitive.id(), primitive.machine()));
             primitive.machine().ifPresent(machine -> roles.putIfAbsent(machine, MachineRole.REMOTE));
             return;

@@ -29,7 +29,7 @@ public record Remote(Node node, Primitive resource) {
 
     /// The same for the connection of a remote node, or the VM of a guest node.
     public static Optional<String> writtenAddressOf(Primitive resource) {
-        return resource.isRemoteConnection() ? resource.parameter("server") : resource.meta("remote-addr");
+        return resource.agent().isRemoteAgent() ? resource.parameter("server") : resource.meta("remote-addr");
     }
 
     public String port() {

@@ -40,7 +40,7 @@ public final class OperationTimes {
 
     /// Whether a resource runs a VM, by its link or by its agent.
     public static boolean isMachine(Facts facts, Primitive primitive) {
-        return !primitive.isRemoteConnection() && (primitive.machine().isPresent() || facts.agent(primitive).is(AgentTrait.MACHINE));
+        return !facts.isRemoteConnection(primitive) && (primitive.machine().isPresent() || facts.agent(primitive).is(AgentTrait.MACHINE));
     }
 
     /// Returns the resource that Pacemaker creates for each container of a bundle, with the bundle's id and name. Its only operation is

@@ -23,7 +23,7 @@ public final class SlowOperations {
     private final boolean anyTimesOut;
 
     private SlowOperations(Facts facts) {
-        for (Primitive primitive : facts.topology().all(Primitive.class).filter(each -> !each.isFenceDevice()).toList()) {
+        for (Primitive primitive : facts.topology().all(Primitive.class).filter(each -> !facts.isFenceDevice(each)).toList()) {
             for (String action : actions(facts, primitive)) {
                 OperationTimes.step(facts, primitive, action).ifPresent(step -> addIfSlow(primitive, action, step));
             }
@@ -51,7 +51,7 @@ public final class SlowOperations {
 
     /// Returns the actions that the cluster can perform on a resource. A remote connection is dropped at once.
     private static List<String> actions(Facts facts, Primitive primitive) {
-        if (primitive.isRemoteConnection()) {
+        if (facts.isRemoteConnection(primitive)) {
             return List.of("start");
         }
         List<String> actions = new ArrayList<>(List.of("start", "stop"));

@@ -51,7 +51,7 @@ public final class Endpoints {
         this.facts = facts;
         topology = facts.topology();
         addressBook = new Lazy<>(() -> new AddressBook(facts));
-        topology.all(Primitive.class).filter(each -> !each.isRemoteConnection())
+        topology.all(Primitive.class).filter(each -> !topology.isRemoteConnection(each))
                 .forEach(each -> each.machine().ifPresent(machine -> managers.putIfAbsent(machine, each)));
         topology.all(Network.class).forEach(
                 network -> network.subnet().map(String::strip).flatMap(Subnet::parse).ifPresent(net -> subnets.put(network.id(), net)));

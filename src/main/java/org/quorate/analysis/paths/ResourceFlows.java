@@ -54,7 +54,7 @@ final class ResourceFlows {
     }
 
     List<Flow> of(Primitive resource, Endpoint node) {
-        if (resource.isFenceDevice() || resource.isRemoteConnection()) {
+        if (facts.isFenceDevice(resource) || facts.isRemoteConnection(resource)) {
             return List.of();
         }
         List<Flow> flows = new ArrayList<>();
@@ -198,8 +198,9 @@ final class ResourceFlows {
     }
 
     private boolean servesClients(Primitive resource) {
-        return !resource.isFenceDevice() && !resource.isRemoteConnection() && Stream.of(AgentTrait.STORAGE, AgentTrait.CLUSTER_STORAGE,
-                AgentTrait.CONNECTIVITY, AgentTrait.WATCHER, AgentTrait.MACHINE).noneMatch(facts.agent(resource)::is);
+        return !facts.isFenceDevice(resource) && !facts.isRemoteConnection(resource)
+                && Stream.of(AgentTrait.STORAGE, AgentTrait.CLUSTER_STORAGE,
+                        AgentTrait.CONNECTIVITY, AgentTrait.WATCHER, AgentTrait.MACHINE).noneMatch(facts.agent(resource)::is);
     }
 
     private boolean runTogether(Resource one, Resource other) {

@@ -61,7 +61,7 @@ public final class ServicePorts {
 
     private void add(Primitive resource) {
         AgentBehaviour agent = facts.agent(resource);
-        boolean isAnyProgram = !resource.isFenceDevice() && !resource.agent().standard().equals("ocf");
+        boolean isAnyProgram = !facts.isFenceDevice(resource) && !resource.agent().standard().equals("ocf");
         if (!isServer(agent) && (!isAnyProgram || DirectFlows.covers(agent))) {
             return;
         }

@@ -60,7 +60,7 @@ public final class StorageUse {
     }
 
     private boolean isOn(Primitive primitive, Lun lun) {
-        return !primitive.isFenceDevice() && devices(primitive).anyMatch(lun::holds);
+        return !facts.isFenceDevice(primitive) && devices(primitive).anyMatch(lun::holds);
     }
 
     /// Returns the device paths that a resource uses.

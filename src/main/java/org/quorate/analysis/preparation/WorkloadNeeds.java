@@ -46,9 +46,9 @@ final class WorkloadNeeds {
         this.list = list;
         clusterNodes = list.select(facts.nodes().clusterNodes());
         for (Resource outermost : facts.resources().topLevel().filter(each -> !(each instanceof Bundle)).toList()) {
-            List<Primitive> members = facts.resources().primitives(outermost).filter(each -> !each.isRemoteConnection()).toList();
+            List<Primitive> members = facts.resources().primitives(outermost).filter(each -> !facts.isRemoteConnection(each)).toList();
             if (!members.isEmpty()) {
-                BitSet nodes = list.select(members.getFirst().isFenceDevice() ? facts.locations().allowedClusterNodes(outermost)
+                BitSet nodes = list.select(facts.isFenceDevice(members.getFirst()) ? facts.locations().allowedClusterNodes(outermost)
                         : facts.colocations().places(outermost, facts.locations()));
                 if (members.stream().anyMatch(Preferences::runsOnClusterNodesOnly)) {
                     nodes.and(clusterNodes);
@@ -128,7 +128,7 @@ final class WorkloadNeeds {
         agent.replacedUnits().forEach(unit -> needs.add(new Need.Service(unit, Need.ServiceState.REPLACED)));
         if (agent.is(AgentTrait.HEALTH_PROBE) && Packages.programs(primitive).isEmpty()) {
             needs.add(listener(primitive));
-        } else if (!primitive.isFenceDevice() && !agent.is(AgentTrait.SELF_CONTAINED) && !agent.is(AgentTrait.LIBVIRT)) {
+        } else if (!facts.isFenceDevice(primitive) && !agent.is(AgentTrait.SELF_CONTAINED) && !agent.is(AgentTrait.LIBVIRT)) {
             needs.add(new Need.Application(type));
         }
         return needs;
@@ -145,7 +145,7 @@ final class WorkloadNeeds {
     void addFilesAndDevices() {
         boolean startsLibvirt = facts.primitives(AgentTrait.HYPERVISOR).findAny().isPresent();
         places.forEach((primitive, nodes) -> {
-            String user = primitive.isFenceDevice() ? "fencing" : primitive.name();
+            String user = facts.isFenceDevice(primitive) ? "fencing" : primitive.name();
             paths(primitive).forEach(path -> list.add(nodes, List.of(new Need.ExistingPath(path, user))));
             if (facts.agent(primitive).is(AgentTrait.LIBVIRT)) {
                 list.add(nodes, startsLibvirt ? List.of() : List.of(new Need.Libvirt(list.packages("libvirtd"))));
@@ -201,7 +201,8 @@ final class WorkloadNeeds {
         AgentBehaviour agent = facts.agent(primitive);
         Stream<String> disks = Stream.of(agent.value(Verb.WRITES).stream(), agent.owned(Asset.DEVICE), agent.value(Verb.DISKS).stream())
                 .flatMap(values -> values).flatMap(value -> Stream.of(value.split("[,\\s]+"))).filter(path -> path.startsWith("/dev/"));
-        Stream<String> files = FILES.stream().filter(_ -> primitive.isFenceDevice()).flatMap(name -> primitive.parameter(name).stream())
+        Stream<String> files = FILES.stream().filter(_ -> facts.isFenceDevice(primitive))
+                .flatMap(name -> primitive.parameter(name).stream())
                 .map(command -> command.strip().split("\\s", 2)[0]).filter(path -> path.startsWith("/"));
         return Stream.concat(disks, files);
     }

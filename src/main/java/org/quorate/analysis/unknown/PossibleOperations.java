@@ -60,7 +60,7 @@ public final class PossibleOperations {
         Set<String> stated = operations.stream().map(Operation::name).collect(Collectors.toSet());
         for (Operation copied : ofAgent(facts, primitive)) {
             if (!stated.contains(copied.name())) {
-                boolean isLengthened = isLonger && !primitive.isFenceDevice();
+                boolean isLengthened = isLonger && !facts.isFenceDevice(primitive);
                 operations.add(withFreeInterval(isLengthened ? lengthened(copied) : copied, operations));
             }
         }
@@ -71,13 +71,13 @@ public final class PossibleOperations {
     private static boolean hasDefaultMonitor(Primitive primitive) {
         Operation usual = AdvisedOperations.monitor(primitive.agent());
         List<Operation> monitors = primitive.operations().stream().filter(operation -> operation.name().equals(MONITOR)).toList();
-        return !primitive.isFenceDevice() && monitors.size() == 1 && monitors.getFirst().interval().equals(usual.interval())
+        return !primitive.agent().isFenceAgent() && monitors.size() == 1 && monitors.getFirst().interval().equals(usual.interval())
                 && monitors.getFirst().options().equals(usual.options());
     }
 
     private static List<Operation> ofAgent(Facts facts, Primitive primitive) {
         Operation monitor = AdvisedOperations.monitor(primitive.agent());
-        if (primitive.isFenceDevice()) {
+        if (facts.isFenceDevice(primitive)) {
             return List.of(monitor);
         }
         List<Operation> operations = new ArrayList<>();

@@ -60,7 +60,7 @@ public final class PacemakerValues {
         List<ElementId> subject = List.of(resource.id());
         look(subject, resource.name(), resource.metaAttributes(), meta::find);
         if (resource instanceof Primitive primitive) {
-            if (primitive.isFenceDevice()) {
+            if (primitive.agent().isFenceAgent()) {
                 look(subject, primitive.name(), primitive.instanceAttributes(), OptionCatalogue.FENCE_DEVICE::find);
                 if (hasDelayPerNode(primitive) && !isPerNodeRead) {
                     add(subject, primitive.name(), "pcmk_delay_base", primitive.parameter("pcmk_delay_base").orElseThrow(),

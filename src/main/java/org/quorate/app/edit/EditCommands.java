@@ -154,7 +154,8 @@ public final class EditCommands {
         Set<ElementId> inside = drawnInside.apply(copied);
         List<String> left = before.topology().elements().stream().filter(each -> inside.contains(each.id()) && !copied.contains(each.id()))
                 .filter(each -> each instanceof VirtualMachine
-                        || each instanceof Primitive primitive && !primitive.isFenceDevice() && primitive.machine().isEmpty())
+                        || each instanceof Primitive primitive && !before.topology().isFenceDevice(primitive)
+                        && primitive.machine().isEmpty())
                 .map(Element::name).toList();
         duplication.run();
         if (!left.isEmpty()) {

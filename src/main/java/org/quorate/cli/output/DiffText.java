@@ -267,7 +267,8 @@ record DiffText(Comparison comparison, Map<Consequence, List<ObjectChange>> caus
     /// A fence device fences wherever it runs.
     private boolean startsFenceDevice(ResourceMove move) {
         return move.kind() == ResourceMove.Kind.START
-                && comparison.after().topology().named(Primitive.class, move.resource()).filter(Primitive::isFenceDevice).isPresent();
+                && comparison.after().topology().named(Primitive.class, move.resource())
+                        .filter(comparison.after().topology()::isFenceDevice).isPresent();
     }
 
     private void changes(String title, List<ObjectChange> changes) {

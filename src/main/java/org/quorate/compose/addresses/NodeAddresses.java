@@ -31,7 +31,7 @@ public final class NodeAddresses {
             }
         }
         for (Primitive resource : before.topology().all(Primitive.class).toList()) {
-            if (resource.isRemoteConnection() || resource.guestNode().isPresent()) {
+            if (before.topology().isRemoteConnection(resource) || resource.guestNode().isPresent()) {
                 followConnection(resource, before.topology(), after.topology()).ifPresent(changed::add);
             }
         }
@@ -40,17 +40,18 @@ public final class NodeAddresses {
 
     /// Returns the resource with the new address of its port, or the machine with the new address of its connection.
     private static Optional<Element> followConnection(Primitive old, Topology before, Topology after) {
-        Optional<String> address = Remote.writtenAddressOf(old);
+        Optional<String> address = Remote.writtenAddressOf(before.withInheritedAgent(old));
         Optional<Primitive> resource = after.find(old.id(), Primitive.class).filter(now -> now.machine().equals(old.machine()));
         Optional<Machine> machine = after.find(old.machine(), Machine.class);
         if (address.isEmpty() || resource.isEmpty() || machine.isEmpty()) {
             return Optional.empty();
         }
         List<Port> oldPorts = before.find(old.machine(), Machine.class).map(Machine::ports).orElse(List.of());
-        Optional<String> written = Remote.writtenAddressOf(resource.get());
+        Optional<String> written = Remote.writtenAddressOf(before.withInheritedAgent(resource.get()));
         if (written.equals(address)) {
             String followed = followed(address.get(), oldPorts, machine.get().ports());
-            return followed.equals(address.get()) ? Optional.empty() : Optional.of(ConnectionPorts.withAddress(resource.get(), followed));
+            return followed.equals(address.get())
+                    ? Optional.empty() : Optional.of(ConnectionPorts.withAddress(after, resource.get(), followed));
         }
         return written.filter(_ -> withAddress(machine.get().ports(), address.get()).isPresent())
                 .map(now -> new ConnectionPorts(after).following(machine.get(), address, now));

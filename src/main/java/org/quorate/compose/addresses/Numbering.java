@@ -82,7 +82,7 @@ public final class Numbering {
                     node -> linkPortAddress((ClusterNode) node, number),
                     likelyOnLink(link), (node, address) -> onLink((ClusterNode) node, number, address));
         }
-        addConnections("Remote nodes", draft.all(Primitive.class).filter(Primitive::isRemoteConnection).toList(), FIRST_REMOTE);
+        addConnections("Remote nodes", draft.all(Primitive.class).filter(facts::isRemoteConnection).toList(), FIRST_REMOTE);
         addConnections("Guest nodes", draft.all(Primitive.class).filter(vm -> vm.guestNode().isPresent()).toList(), FIRST_GUEST);
         addBmcs();
     }
@@ -98,12 +98,16 @@ public final class Numbering {
                 .filter(port -> network.equals(Optional.of(port.network()))).flatMap(port -> port.fixedAddress().stream()).findFirst();
     }
 
+    private Optional<String> writtenAddress(Primitive connection) {
+        return Remote.writtenAddressOf(draft.topology().withInheritedAgent(connection));
+    }
+
     private void addConnections(String title, List<Primitive> resources, int number) {
         Map<Optional<ElementId>, List<Primitive>> groups = byNetwork(resources, this::networkOf);
         groups.forEach((network, group) -> add(groups.size() == 1 ? title : titled(title, network), group,
-                resource -> Remote.writtenAddressOf((Primitive) resource).filter(address -> isPossible((Primitive) resource, address)),
+                resource -> writtenAddress((Primitive) resource).filter(address -> isPossible((Primitive) resource, address)),
                 resource -> machine((Primitive) resource).flatMap(ports::portAddress), ranges.address(network, 0, number),
-                (resource, address) -> ConnectionPorts.withAddress((Primitive) resource, address)));
+                (resource, address) -> ConnectionPorts.withAddress(draft.topology(), (Primitive) resource, address)));
     }
 
     /// An address that no port of the machine can have counts as missing.
@@ -114,7 +118,7 @@ public final class Numbering {
     /// Returns the network of the connection's address, else the best one of the machine, else that of the first Corosync link.
     private Optional<ElementId> networkOf(Primitive resource) {
         Optional<Machine> machine = machine(resource);
-        Optional<String> address = Remote.writtenAddressOf(resource).filter(each -> isPossible(resource, each));
+        Optional<String> address = writtenAddress(resource).filter(each -> isPossible(resource, each));
         return address.flatMap(each -> machine.flatMap(own -> ports.portFor(own, address, each))).map(Port::network)
                 .or(() -> ports.networks(machine).stream().map(Network::id).findFirst()).or(() -> Links.of(draft.facts()).network(0));
     }
@@ -251,8 +255,8 @@ public final class Numbering {
                         .map(now -> "%s %s with %s".formatted(element.name(), old, now))).stream())).toList();
     }
 
-    private static Optional<String> written(Row row, Element element) {
-        return element instanceof Primitive resource ? Remote.writtenAddressOf(resource) : row.read().apply(element);
+    private Optional<String> written(Row row, Element element) {
+        return element instanceof Primitive resource ? writtenAddress(resource) : row.read().apply(element);
     }
 
     /// @param kept by its place, whether a row keeps the addresses that it has
@@ -269,7 +273,7 @@ public final class Numbering {
                     changed.put(element.id(), row.write().apply(changed.getOrDefault(element.id(), element), address));
                     if (element instanceof Primitive resource) {
                         machine(resource).map(machine -> (Machine) changed.getOrDefault(machine.id(), machine))
-                                .map(machine -> ports.following(machine, Remote.writtenAddressOf(resource), address))
+                                .map(machine -> ports.following(machine, writtenAddress(resource), address))
                                 .ifPresent(machine -> changed.put(machine.id(), machine));
                     }
                 }
@@ -290,7 +294,7 @@ public final class Numbering {
             if (element instanceof Primitive resource) {
                 machine(resource).ifPresent(machine -> {
                     machine.ports().forEach(port -> port.fixedAddress().ifPresent(used::add));
-                    ports.portFor(machine, Remote.writtenAddressOf(resource), first).flatMap(Port::address).ifPresent(used::remove);
+                    ports.portFor(machine, writtenAddress(resource), first).flatMap(Port::address).ifPresent(used::remove);
                 });
             } else {
                 row.drawn().apply(element).ifPresent(used::remove);

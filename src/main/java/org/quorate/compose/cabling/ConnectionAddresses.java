@@ -44,7 +44,7 @@ final class ConnectionAddresses {
             if (remote.writtenAddress().isEmpty() && machine.filter(this::isCabled).isPresent()) {
                 Machine cabled = draft.get(machine.orElseThrow().id(), Machine.class);
                 ports.portAddress(cabled).or(() -> addressVm(cabled, ports, rows)).ifPresent(address -> {
-                    draft.put(ConnectionPorts.withAddress(remote.resource(), address));
+                    draft.put(ConnectionPorts.withAddress(draft.original(), remote.resource(), address));
                     addressed.add(remote.node().name());
                 });
             }

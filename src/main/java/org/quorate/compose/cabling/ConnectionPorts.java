@@ -39,9 +39,10 @@ public final class ConnectionPorts {
     }
 
     /// @param resource the connection of a remote node, or the VM resource of a guest node
-    public static Primitive withAddress(Primitive resource, String address) {
+    public static Primitive withAddress(Topology topology, Primitive resource, String address) {
         Optional<Value> value = Optional.of(Value.of(address));
-        return resource.isRemoteConnection() ? resource.withInstanceAttributes(NvSet.with(resource.instanceAttributes(), "server", value))
+        return topology.isRemoteConnection(resource)
+                ? resource.withInstanceAttributes(NvSet.with(resource.instanceAttributes(), "server", value))
                 : resource.withMetaAttributes(NvSet.with(resource.metaAttributes(), "remote-addr", value));
     }
 

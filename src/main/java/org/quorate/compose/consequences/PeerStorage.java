@@ -38,7 +38,7 @@ final class PeerStorage {
     }
 
     private static List<VirtualMachine> managed(Topology topology) {
-        Set<ElementId> started = topology.all(Primitive.class).filter(resource -> !resource.isRemoteConnection())
+        Set<ElementId> started = topology.all(Primitive.class).filter(resource -> !topology.isRemoteConnection(resource))
                 .flatMap(resource -> resource.machine().stream()).collect(Collectors.toSet());
         return topology.all(VirtualMachine.class).filter(vm -> started.contains(vm.id())).toList();
     }

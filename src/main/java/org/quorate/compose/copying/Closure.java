@@ -139,7 +139,8 @@ final class Closure {
 
     /// The copy of a fence device uses no template, because that can hold the address or the targets of the original.
     private Element withoutTemplate(Element element) {
-        return facts.topology().find(element.id(), Primitive.class).filter(device -> device.isFenceDevice() && device.template().isPresent())
+        return facts.topology().find(element.id(), Primitive.class)
+                .filter(device -> facts.isFenceDevice(device) && device.template().isPresent())
                 .<Element>map(device -> device.withTemplate(Optional.empty())).orElse(element);
     }
 

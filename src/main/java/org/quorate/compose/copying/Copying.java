@@ -175,7 +175,8 @@ public final class Copying {
     /// What a paste leaves out of a clip and the design has not got itself.
     public static List<Element> leftOut(Design design, Design clip) {
         return clip.topology().elements().stream().filter(element -> element instanceof FencingLevel
-                || element instanceof Primitive device && clip.topology().isFenceDevice(device) && !isWatchdog(device)
+                || element instanceof Primitive device && clip.topology().isFenceDevice(device)
+                && !isWatchdog(clip.topology().withInheritedAgent(device))
                 || element instanceof QuorumDevice && !design.topology().elements().contains(element.id()))
                 .filter(element -> isSpare(element, design, clip)).toList();
     }
@@ -217,7 +218,7 @@ public final class Copying {
     private static boolean isSpare(Element element, Design design, Design clip) {
         return switch (element) {
             case QuorumDevice _ -> design.topology().quorumDevice().isPresent();
-            case Primitive device when isWatchdog(device) -> watchdogs(design).findAny().isPresent();
+            case Primitive device when isWatchdog(clip.topology().withInheritedAgent(device)) -> watchdogs(design).findAny().isPresent();
             case Primitive device when clip.topology().isFenceDevice(device) -> wouldFenceOriginal(device, design, clip);
             case FencingLevel level when clip.topology().fenceDevices()
                     .anyMatch(device -> level.devices().contains(device.name()) && wouldFenceOriginal(device, design, clip)) -> true;
@@ -247,7 +248,8 @@ public final class Copying {
         Set<String> made = copies.stream().map(Element::name).collect(Collectors.toSet());
         Set<ElementId> watched = copies.stream().filter(copy -> copy instanceof Host host && host.watchdog().isPresent()).map(Element::id).collect(Collectors.toSet());
         Set<String> known = design.topology().all(Host.class).map(Host::name).flatMap(name -> Optional.ofNullable(names.get(name)).stream()).collect(Collectors.toSet());
-        List<String> foreign = copies.stream().filter(copy -> !known.contains(copy.name()) && Naming.machineOfNode(copy).filter(watched::contains).isPresent())
+        List<String> foreign = copies.stream().filter(copy -> !known.contains(copy.name())
+                && Naming.machineOfNode(design.topology(), copy).filter(watched::contains).isPresent())
                 .map(Element::name).toList();
         return watchdogs(design).filter(FenceTargets::isClosed).flatMap(targets -> {
             Set<String> listed = new LinkedHashSet<>(targets.named());
@@ -266,7 +268,7 @@ public final class Copying {
     }
 
     private static boolean isWatchdog(Primitive device) {
-        return device.isFenceDevice() && FenceAgent.of(device.agent().type()) == FenceAgent.WATCHDOG;
+        return device.agent().isFenceAgent() && FenceAgent.of(device.agent().type()) == FenceAgent.WATCHDOG;
     }
 
     /// @param isOneSite a single site gets no position, so that the layout puts it beside the others

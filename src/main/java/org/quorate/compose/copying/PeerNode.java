@@ -127,7 +127,7 @@ public final class PeerNode {
         List<ReplicaSet> replicated = ReplicaSet.of(before).stream().toList();
         Fresh fresh = draft.fresh();
         Design design = draft.design();
-        for (Resource old : before.resources().topLevel().filter(each -> !(each instanceof Primitive own && own.isFenceDevice()))
+        for (Resource old : before.resources().topLevel().filter(each -> !(each instanceof Primitive own && facts.isFenceDevice(own)))
                 .toList()) {
             Resource resource = facts.resources().find(old.name()).orElseThrow();
             boolean hasReplicas = replicated.stream().anyMatch(set -> before.resources().isIn(set.resource().name(), old));

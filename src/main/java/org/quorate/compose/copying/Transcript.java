@@ -149,7 +149,7 @@ final class Transcript {
         Primitive result = primitive;
         for (String parameter : Addresses.ADDRESS_PARAMETERS) {
             Optional<String> old = primitive.parameter(parameter);
-            Optional<Value> address = (withAgent(primitive).isFenceDevice() ? ifFree(old) : next(old)).map(Value::of);
+            Optional<Value> address = (into.isFenceDevice(withAgent(primitive)) ? ifFree(old) : next(old)).map(Value::of);
             if (primitive.parameter(parameter).isPresent()) {
                 result = result.withInstanceAttributes(NvSet.with(result.instanceAttributes(), parameter, address));
             }

@@ -118,7 +118,8 @@ public final class NewMachine {
         if (onto.isPresent() && place.isEmpty()) {
             return Verdict.refused("A remote node cannot be placed in " + Words.a(draft, onto.get()));
         }
-        String name = fresh.next(draft.all(Primitive.class).filter(each -> each.isRemoteConnection() && !isVm(each.machine()))
+        String name = fresh.next(draft.all(Primitive.class)
+                .filter(each -> draft.topology().isRemoteConnection(each) && !isVm(each.machine()))
                 .map(Primitive::name), "remote1");
         Host host = newHost(name, place, MachineRole.REMOTE, List.of());
         Primitive connection = connection(name, host.id());
@@ -138,7 +139,7 @@ public final class NewMachine {
 
     /// A host that has ports also needs one in the network of its connection address.
     private Host withConnectionPort(Host host, Primitive connection) {
-        Optional<String> address = Remote.writtenAddressOf(connection);
+        Optional<String> address = Remote.writtenAddressOf(draft.topology().withInheritedAgent(connection));
         Optional<ElementId> network = address.flatMap(Endpoints.of(draft.facts())::network);
         if (network.isEmpty() || host.ports().isEmpty()) {
             return host;
@@ -178,7 +179,8 @@ public final class NewMachine {
     ///
     /// Source: Pacemaker Remote, "Remote Nodes"; the times are what `pcs cluster node add-remote` writes
     Primitive connection(String name, ElementId machine) {
-        List<String> row = draft.all(Primitive.class).filter(Primitive::isRemoteConnection).flatMap(p -> p.parameter("server").stream()).toList();
+        List<String> row = draft.all(Primitive.class).filter(draft.topology()::isRemoteConnection)
+                .flatMap(p -> p.parameter("server").stream()).toList();
         Optional<String> server = portAddress(machine).or(() -> fresh.address(row));
         return connection(fresh.id(Primitive.class, name), name, machine, server, draft.all(ClusterNode.class).count());
     }

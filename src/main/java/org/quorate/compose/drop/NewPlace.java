@@ -151,7 +151,8 @@ final class NewPlace {
     Optional<Offer> storageFor(List<Element> users) {
         List<Primitive> resources = users.stream().flatMap(user -> switch (user) {
             case VirtualMachine vm -> draft.resourceOf(vm).filter(_ -> draft.role(vm).isManaged()).stream();
-            case Primitive primitive when !primitive.isFenceDevice() && primitive.parameter(VolumeUse.DEVICE).isPresent() -> Stream.of(primitive);
+            case Primitive primitive when !draft.topology().isFenceDevice(primitive) && primitive.parameter(VolumeUse.DEVICE).isPresent() ->
+                    Stream.of(primitive);
             default -> Stream.<Primitive>empty();
         }).toList();
         if (users.isEmpty() || resources.size() < users.size()) {

@@ -173,7 +173,7 @@ public final class RoleChange {
     private List<Assumed> followClusterSize() {
         String old = ReconnectDefaults.interval(before.all(ClusterNode.class).count());
         String now = ReconnectDefaults.interval(draft.all(ClusterNode.class).count());
-        List<Primitive> following = draft.all(Primitive.class).filter(Primitive::isRemoteConnection)
+        List<Primitive> following = draft.all(Primitive.class).filter(before.topology()::isRemoteConnection)
                 .filter(each -> !old.equals(now) && each.parameter(Reconnection.INTERVAL).equals(Optional.of(old)))
                 .filter(each -> !DesignOrigin.isImported(before.topology()) || each.machine().equals(Optional.of(machine.id()))).toList();
         for (Primitive connection : following) {
@@ -358,7 +358,8 @@ public final class RoleChange {
     private Optional<String> address() {
         return node.flatMap(each -> before.topology().find(each.element())).flatMap(element -> switch (element) {
             case ClusterNode member -> member.addresses().stream().filter(each -> !each.isEmpty()).findFirst();
-            case Primitive resource -> resource.isRemoteConnection() ? resource.parameter("server") : resource.meta("remote-addr");
+            case Primitive resource -> before.topology().isRemoteConnection(resource)
+                    ? resource.parameter("server") : resource.meta("remote-addr");
             default -> Optional.empty();
         });
     }

@@ -29,7 +29,7 @@ public final class MissingFencingValues {
     public static Optional<String> after(Topology before, Topology now) {
         Set<ElementId> ofNodes = new HashSet<>();
         now.all(ClusterNode.class).forEach(node -> node.machine().ifPresent(ofNodes::add));
-        now.all(Primitive.class).filter(Primitive::isRemoteConnection).forEach(remote -> remote.machine().ifPresent(ofNodes::add));
+        now.all(Primitive.class).filter(now::isRemoteConnection).forEach(remote -> remote.machine().ifPresent(ofNodes::add));
         List<Host> hosts = now.all(Host.class).filter(host -> ofNodes.contains(host.id())).toList();
         List<String> sentences = new ArrayList<>();
         if (before.all(Host.class).anyMatch(host -> host.controller().flatMap(ManagementController::address).isPresent())) {

@@ -84,7 +84,7 @@ final class Inventory {
         if (element instanceof Machine) {
             return Optional.of(element instanceof Host ? MachineKind.HOST : MachineKind.VM);
         }
-        return machineOf(element).isPresent() ? Optional.empty() : switch (Role.of(Optional.of(element))) {
+        return machineOf(element).isPresent() ? Optional.empty() : switch (Role.of(original(), Optional.of(element))) {
             case CLUSTER_NODE, REMOTE_NODE, QUORUM_DEVICE -> Optional.of(MachineKind.HOST);
             case GUEST_NODE -> Optional.of(MachineKind.VM);
             case OPAQUE_VM, NONE -> Optional.empty();

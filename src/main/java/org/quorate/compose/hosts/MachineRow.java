@@ -47,7 +47,7 @@ record MachineRow(Inventory inventory, MachineKind kind, ElementId id) {
     }
 
     Role role() {
-        return Role.of(member());
+        return Role.of(inventory.original(), member());
     }
 
     String name() {
@@ -126,7 +126,7 @@ record MachineRow(Inventory inventory, MachineKind kind, ElementId id) {
             case ClusterNode node -> node.addresses().stream().skip(link).findFirst().filter(address -> !address.isEmpty());
             case QuorumDevice device -> device.host();
             case Primitive resource -> inventory.effective(resource,
-                    each -> resource.isRemoteConnection() ? each.parameter("server") : each.meta("remote-addr"));
+                    each -> inventory.facts().isRemoteConnection(resource) ? each.parameter("server") : each.meta("remote-addr"));
             default -> Optional.empty();
         };
     }

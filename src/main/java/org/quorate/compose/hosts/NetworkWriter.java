@@ -85,11 +85,11 @@ final class NetworkWriter {
         });
     }
 
-    private static Element withAddress(Element member, int link, Optional<String> address) {
+    private Element withAddress(Element member, int link, Optional<String> address) {
         return switch (member) {
             case ClusterNode node -> node.withAddresses(Slots.with(node.addresses(), link, address.orElse(""), ""));
             case QuorumDevice device -> device.withNet(Changes.option(device.net(), "host", address));
-            case Primitive resource when resource.isRemoteConnection() ->
+            case Primitive resource when inventory.facts().isRemoteConnection(resource) ->
                     resource.withInstanceAttributes(NvSet.with(resource.instanceAttributes(), "server", address.map(Value::of)));
             case Primitive vm -> vm.withMetaAttributes(NvSet.with(vm.metaAttributes(), "remote-addr", address.map(Value::of)));
             default -> member;

@@ -6,6 +6,7 @@ import org.quorate.model.ClusterNode;
 import org.quorate.model.Element;
 import org.quorate.model.Primitive;
 import org.quorate.model.QuorumDevice;
+import org.quorate.model.Topology;
 
 /// The values of the Role column.
 public enum Role {
@@ -56,11 +57,11 @@ public enum Role {
         };
     }
 
-    static Role of(Optional<Element> member) {
+    static Role of(Topology topology, Optional<Element> member) {
         return switch (member.orElse(null)) {
             case ClusterNode _ -> CLUSTER_NODE;
             case QuorumDevice _ -> QUORUM_DEVICE;
-            case Primitive resource -> resource.isRemoteConnection() ? REMOTE_NODE
+            case Primitive resource -> topology.isRemoteConnection(resource) ? REMOTE_NODE
                     : resource.guestNode().isPresent() ? GUEST_NODE : OPAQUE_VM;
             case null, default -> NONE;
         };

@@ -35,7 +35,7 @@ public final class CopyNames {
         for (Element element : clip.topology().elements()) {
             switch (element) {
                 case Machine _, ClusterNode _ -> leading.add(element.name());
-                case Primitive primitive when primitive.isRemoteConnection() -> leading.add(element.name());
+                case Primitive primitive when clip.topology().isRemoteConnection(primitive) -> leading.add(element.name());
                 case Constraint _, FencingLevel _ -> others.add(element.name());
                 default -> services.add(element.name());
             }

@@ -27,6 +27,7 @@ import org.quorate.model.Primitive;
 import org.quorate.model.QuorumDevice;
 import org.quorate.model.RemoteNodeEntry;
 import org.quorate.model.Resource;
+import org.quorate.model.Topology;
 import org.quorate.model.VirtualMachine;
 import org.quorate.model.edit.Assumed;
 import org.quorate.model.edit.Changes;
@@ -109,23 +110,25 @@ public final class Naming {
     /// the element, and what has its name because it is the same thing in the cluster
     private static List<ElementId> together(Design design, Element element) {
         return design.topology().elements().stream().filter(other -> other.id().equals(element.id())
-                || other.name().equals(element.name()) && (isOn(other, element) || isOn(element, other))).map(Element::id).toList();
+                || other.name().equals(element.name())
+                && (isOn(design.topology(), other, element) || isOn(design.topology(), element, other))).map(Element::id).toList();
     }
 
     private static boolean isNode(Design design, List<ElementId> together) {
         return together.stream().flatMap(id -> design.topology().find(id).stream())
-                .anyMatch(element -> element instanceof ClusterNode || element instanceof Primitive primitive && primitive.isRemoteConnection());
+                .anyMatch(element -> element instanceof ClusterNode || element instanceof Primitive primitive
+                        && design.topology().isRemoteConnection(primitive));
     }
 
-    private static boolean isOn(Element node, Element machine) {
-        return machine instanceof Machine && machineOfNode(node).equals(Optional.of(machine.id()));
+    private static boolean isOn(Topology topology, Element node, Element machine) {
+        return machine instanceof Machine && machineOfNode(topology, node).equals(Optional.of(machine.id()));
     }
 
     /// Of a cluster node or a remote node; empty for anything else.
-    public static Optional<ElementId> machineOfNode(Element node) {
+    public static Optional<ElementId> machineOfNode(Topology topology, Element node) {
         return switch (node) {
             case ClusterNode clusterNode -> clusterNode.machine();
-            case Primitive primitive when primitive.isRemoteConnection() -> primitive.machine();
+            case Primitive primitive when topology.isRemoteConnection(primitive) -> primitive.machine();
             default -> Optional.empty();
         };
     }
@@ -150,7 +153,8 @@ public final class Naming {
 
     /// The resource that starts a VM which is not a node, or the VM of such a resource.
     private static List<Element> partners(Design design, List<ElementId> renamed) {
-        return design.topology().all(Primitive.class).filter(resource -> !resource.isRemoteConnection() && !resource.isFenceDevice() && resource.guestNode().isEmpty())
+        return design.topology().all(Primitive.class).filter(resource -> !design.topology().isRemoteConnection(resource)
+                && !design.topology().isFenceDevice(resource) && resource.guestNode().isEmpty())
                 .flatMap(resource -> design.topology().find(resource.machine(), VirtualMachine.class).stream().<Element>flatMap(vm ->
                         renamed.contains(vm.id()) ? Stream.of(resource) : Stream.of(vm).filter(_ -> renamed.contains(resource.id())).map(Element.class::cast)))
                 .toList();

@@ -24,6 +24,7 @@ import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 import org.quorate.model.Score;
+import org.quorate.model.Topology;
 
 /// A column of the resources table.
 ///
@@ -97,12 +98,12 @@ record ResourceColumn(Kind kind, String option) {
                 || set.reference().isPresent() || set.pairs().stream().anyMatch(pair -> Pairs.isHidden(sets, pair.name())));
     }
 
-    Cell cell(Resource resource) {
+    Cell cell(Topology topology, Resource resource) {
         if (kind == Kind.NAME) {
             return editable(resource.name(), "Name");
         }
         if (kind == Kind.TYPE) {
-            return Cell.readOnly(type(resource), State.INACTIVE);
+            return Cell.readOnly(type(topology, resource), State.INACTIVE);
         }
         if (kind != Kind.META && !(resource instanceof Primitive)) {
             return Cell.readOnly("", State.INACTIVE);
@@ -124,13 +125,14 @@ record ResourceColumn(Kind kind, String option) {
         return new Cell(text, State.PLAIN, true, hint);
     }
 
-    private static String type(Resource resource) {
+    private static String type(Topology topology, Resource resource) {
         return switch (resource) {
             case Group _ -> "Group";
             case Clone clone -> clone.isPromotable() ? "Promotable clone" : "Clone";
             case Bundle _ -> "Bundle";
-            case Primitive primitive -> primitive.isFenceDevice() ? "Fence device"
-                    : primitive.isRemoteConnection() ? "Remote node" : primitive.guestNode().isPresent() ? "Guest node" : "Primitive";
+            case Primitive primitive -> topology.isFenceDevice(primitive) ? "Fence device"
+                    : topology.isRemoteConnection(primitive)
+                            ? "Remote node" : primitive.guestNode().isPresent() ? "Guest node" : "Primitive";
         };
     }
 

@@ -84,7 +84,7 @@ public final class ResourceTable implements DesignTable {
 
     @Override
     public Cell cell(Position at) {
-        return cells.computeIfAbsent(at, _ -> columns.get(at.column()).cell(rows.get(at.row())));
+        return cells.computeIfAbsent(at, _ -> columns.get(at.column()).cell(design.topology(), rows.get(at.row())));
     }
 
     @Override

@@ -107,7 +107,7 @@ final class ResourceWriter {
         Resource resource = shown;
         for (Value value : cells) {
             ResourceColumn column = columns.get(value.at().column());
-            Cell cell = column.cell(shown);
+            Cell cell = column.cell(design.topology(), shown);
             if (value.text().equals(cell.text()) || (isNew && (value.text().isEmpty() || column.kind() == Kind.TYPE))) {
                 continue;
             }

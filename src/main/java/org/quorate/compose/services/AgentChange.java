@@ -43,7 +43,7 @@ public final class AgentChange {
         for (String name : obsolete(primitive, agent)) {
             changed = changed.withInstanceAttributes(NvSet.with(changed.instanceAttributes(), name, Optional.empty()));
         }
-        if (primitive.isFenceDevice() && changed.isFenceDevice()) {
+        if (primitive.agent().isFenceAgent() && changed.agent().isFenceAgent()) {
             changed = DeviceParameters.withProtocol(withTargetsOf(primitive, changed));
         }
         boolean untouched = primitive.operationSet().equals(Operations.of(AdvisedOperations.of(primitive.agent())));

@@ -51,7 +51,8 @@ public final class Grouping {
         long groups = stack.stream().filter(Group.class::isInstance).count();
         return groups <= 1 && stack.size() > groups
                 && stack.stream().allMatch(each -> draft.facts().resources().parent(each.name()).isEmpty()
-                        && (each instanceof Group || (each instanceof Primitive primitive && !primitive.isRemoteConnection())));
+                        && (each instanceof Group
+                                || (each instanceof Primitive primitive && !draft.topology().isRemoteConnection(primitive))));
     }
 
     private static List<Resource> inStartOrder(Draft draft, List<Resource> stack) {

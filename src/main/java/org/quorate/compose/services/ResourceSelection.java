@@ -49,7 +49,7 @@ public final class ResourceSelection {
         return switch (element) {
             case VirtualMachine vm when draft.role(vm).isManaged() ->
                     draft.resourceOf(vm).flatMap(own -> draft.facts().topology().find(own.id(), Resource.class));
-            case Primitive primitive when primitive.isFenceDevice() -> Optional.empty();
+            case Primitive primitive when draft.topology().isFenceDevice(primitive) -> Optional.empty();
             case Resource resource -> Optional.of(resource);
             default -> Optional.empty();
         };
@@ -99,7 +99,8 @@ public final class ResourceSelection {
         if (!(resource instanceof Primitive primitive)) {
             return 0;
         }
-        return primitive.isFenceDevice() ? 2 : Preferences.runsOnClusterNodesOnly(primitive) || primitive.machine().isPresent() ? 1 : 0;
+        return primitive.agent().isFenceAgent()
+                ? 2 : Preferences.runsOnClusterNodesOnly(primitive) || primitive.machine().isPresent() ? 1 : 0;
     }
 
     /// Whether a resource is a promotable clone or bundle, or is in one.

@@ -62,7 +62,7 @@ public final class StepCells {
                 add(onNode, run.place(), run);
             }
             now.targets().forEach(target -> targets.put(target.fencing().node(), target));
-            now.facts().topology().all(Primitive.class).filter(each -> !each.isRemoteConnection())
+            now.facts().topology().all(Primitive.class).filter(each -> !now.facts().isRemoteConnection(each))
                     .forEach(each -> each.machine().ifPresent(vm -> vmResources.put(vm, each)));
             now.facts().nodes().of(Node.Kind.CLUSTER).forEach(node -> nodes.put(node.element(), node));
         });

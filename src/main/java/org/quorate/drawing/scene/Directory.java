@@ -161,7 +161,7 @@ public final class Directory {
     /// In a comparison, the removed ones count too.
     long fenceDeviceCount() {
         return facts.fencing().devices().size()
-                + drawn.all(Primitive.class).filter(each -> each.isFenceDevice() && topology.find(each.id()).isEmpty()).count();
+                + drawn.all(Primitive.class).filter(each -> drawn.isFenceDevice(each) && topology.find(each.id()).isEmpty()).count();
     }
 
     public boolean isPinned(String resource) {

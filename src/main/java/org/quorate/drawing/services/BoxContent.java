@@ -46,8 +46,8 @@ record BoxContent(String name, Icon icon, String subtitle, Optional<Group> group
             case Group _ -> Icon.GROUP;
             case Clone _ -> Icon.CLONE;
             case Bundle _ -> Icon.BUNDLE;
-            case Primitive device when device.isFenceDevice() -> Icon.FENCE_DEVICE;
-            case Primitive connection when connection.isRemoteConnection() -> Icon.REMOTE_HOST;
+            case Primitive device when facts.isFenceDevice(device) -> Icon.FENCE_DEVICE;
+            case Primitive connection when facts.isRemoteConnection(connection) -> Icon.REMOTE_HOST;
             case Primitive primitive -> Stream.of(Map.entry(AgentTrait.MACHINE, Icon.VM), Map.entry(AgentTrait.ADDRESS, Icon.ADDRESS),
                     Map.entry(AgentTrait.STORAGE, Icon.STORAGE), Map.entry(AgentTrait.WEB, Icon.WEB),
                     Map.entry(AgentTrait.DATABASE, Icon.DATABASE))
@@ -74,7 +74,7 @@ record BoxContent(String name, Icon icon, String subtitle, Optional<Group> group
     /// The name of a system service usually repeats that of its resource, so its standard says more.
     private static String agent(Primitive primitive) {
         AgentName agent = primitive.agent();
-        return agent.provider().isPresent() || primitive.isFenceDevice() ? agent.type() : agent.standard();
+        return agent.provider().isPresent() || primitive.agent().isFenceAgent() ? agent.type() : agent.standard();
     }
 
     List<String> members() {

@@ -92,6 +92,7 @@ final class ChangeEntries {
     }
 
     private boolean isDrawn(Fate fate) {
-        return fate.isListed() && primitive(fate).filter(each -> each.isFenceDevice() || each.isRemoteConnection()).isEmpty();
+        return fate.isListed() && primitive(fate).filter(each -> step.facts().isFenceDevice(each) || step.facts().isRemoteConnection(each))
+                .isEmpty();
     }
 }

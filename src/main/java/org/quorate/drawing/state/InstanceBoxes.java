@@ -96,7 +96,7 @@ public final class InstanceBoxes {
 
     Optional<BoxId> of(String instance) {
         return Optional.ofNullable(named.get(instance)).or(() -> facts.resources().find(instance)
-                .filter(resource -> !(resource instanceof Primitive each && (each.isFenceDevice() || each.isRemoteConnection())))
+                .filter(resource -> !(resource instanceof Primitive each && (facts.isFenceDevice(each) || facts.isRemoteConnection(each))))
                 .flatMap(resource -> arrangement.instances(resource.id()).stream().findFirst()));
     }
 

@@ -40,7 +40,8 @@ final class LaterObjects {
         Set<Node> nodes = absent.stream().map(Remote::node).collect(Collectors.toSet());
         Set<String> names = nodes.stream().map(Node::name).collect(Collectors.toSet());
         Set<ElementId> later = new HashSet<>();
-        absent.stream().map(Remote::resource).filter(resource -> resource.isRemoteConnection()).forEach(each -> later.add(each.id()));
+        absent.stream().map(Remote::resource).filter(resource -> topology.isRemoteConnection(resource))
+                .forEach(each -> later.add(each.id()));
         topology.all(ClusterElement.class).filter(element -> isAboutNode(element, names)).forEach(element -> later.add(element.id()));
         int known;
         do {

@@ -268,7 +268,7 @@ public final class HardwareChanges {
         List<NvSet> utilization = switch (element) {
             case ClusterNode node -> node.utilization();
             case RemoteNodeEntry node -> node.utilization();
-            case Primitive connection when connection.isRemoteConnection() -> connection.utilization();
+            case Primitive connection when connection.agent().isRemoteAgent() -> connection.utilization();
             default -> List.of();
         };
         return Capacity.amounts(utilization).entrySet().stream().filter(each -> MissingCapacity.isInMebibytes(each.getKey(), each

@@ -196,7 +196,7 @@ public final class ChangeScript {
     }
 
     private static boolean isLeaving(Resource resource, Topology after) {
-        boolean isService = resource instanceof Bundle || resource instanceof Primitive primitive && !primitive.isFenceDevice();
+        boolean isService = resource instanceof Bundle || resource instanceof Primitive primitive && !after.isFenceDevice(primitive);
         return isService && after.named(resource.getClass(), resource.name()).isEmpty();
     }
 

@@ -69,7 +69,8 @@ final class HandoverSteps {
 
     private String shutdown(Handover handover) {
         Element heir = handover.heir();
-        boolean isManagedVm = heir instanceof Primitive || resource(heir, after).filter(each -> !each.isRemoteConnection()).isPresent();
+        boolean isManagedVm = heir instanceof Primitive
+                || resource(heir, after).filter(each -> !before.topology().isRemoteConnection(each)).isPresent();
         boolean isNode = heir instanceof Primitive || after.nodes().on(heir.id()).isPresent();
         String software = clusterNode(handover).isPresent() ? ", with the cluster software, corosync.conf and keys, but no autostart"
                 : isNode ? ", with Pacemaker's key, and enable pacemaker_remote there" : "";

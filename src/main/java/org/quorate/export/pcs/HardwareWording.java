@@ -134,7 +134,7 @@ final class HardwareWording {
     }
 
     private Stream<Primitive> resources(Element vm) {
-        return after.all(Primitive.class).filter(resource -> !resource.isRemoteConnection() && resource.machine().equals(Optional.of(vm
+        return after.all(Primitive.class).filter(resource -> !after.isRemoteConnection(resource) && resource.machine().equals(Optional.of(vm
                 .id())));
     }
 

@@ -188,7 +188,7 @@ public final class OperatorSettings {
 
     private OperatorSetting plain(SettingOwner owner, SettingOwner successor, String name, String value) {
         Optional<Primitive> primitive = owner.kind() == Kind.RESOURCE ? earlier.named(Primitive.class, owner.name()) : Optional.empty();
-        if (isDisabling(name, value) && !owner.equals(successor) && primitive.filter(Primitive::isRemoteConnection).isPresent()) {
+        if (isDisabling(name, value) && !owner.equals(successor) && primitive.filter(earlier::isRemoteConnection).isPresent()) {
             return OperatorSetting.lost(owner.key(name),
                     describe(owner, name, value) + " (Pacemaker would fence a renamed remote node that begins disabled)");
         }
@@ -221,7 +221,8 @@ public final class OperatorSettings {
     }
 
     private boolean isFenceDevice(SettingOwner owner) {
-        return owner.kind() == Kind.RESOURCE && earlier.named(Primitive.class, owner.name()).filter(Primitive::isFenceDevice).isPresent();
+        return owner.kind() == Kind.RESOURCE
+                && earlier.named(Primitive.class, owner.name()).filter(resource -> resource.agent().isFenceAgent()).isPresent();
     }
 
     private static List<String> ending(SettingOwner owner, String name, String value, boolean isFenceDevice) {

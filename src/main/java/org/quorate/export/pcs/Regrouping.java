@@ -39,7 +39,8 @@ final class Regrouping {
 
     private static boolean isMovable(Resource resource) {
         return PcsLimits.id(resource.name()).isEmpty() && switch (resource) {
-            case Primitive primitive -> primitive.template().isEmpty() && !primitive.isFenceDevice() && !primitive.isRemoteConnection()
+            case Primitive primitive -> primitive.template().isEmpty() && !primitive.agent().isFenceAgent()
+                    && !primitive.agent().isRemoteAgent()
                     && primitive.guestNode().isEmpty();
             case Group group -> !group.members().isEmpty();
             case Clone clone -> !clone.master();

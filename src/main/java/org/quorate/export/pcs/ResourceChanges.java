@@ -70,7 +70,7 @@ final class ResourceChanges {
     /// Whether the earlier resources provide a remote or guest node, whose name or address another resource may take over.
     private boolean hasNode(Family family) {
         return resources(before, family.names(false)).stream().anyMatch(resource -> resource instanceof Primitive primitive
-                && (primitive.isRemoteConnection() || primitive.meta("remote-node").isPresent()));
+                && (before.topology().isRemoteConnection(primitive) || primitive.meta("remote-node").isPresent()));
     }
 
     /// What has to come before everything else.

@@ -139,8 +139,8 @@ final class ResourceCommands {
         primitive.guestNode().ifPresent(lost::add);
         if (bundleOf(old, primitive.name()).filter(bundle -> !stays(bundle)).isEmpty()) {
             primitive.guestNode().ifPresent(node -> say(primitive, List.of("cluster", "node", "remove-guest", node)));
-            say(primitive, primitive.isRemoteConnection() ? List.of("cluster", "node", "remove-remote", primitive.name())
-                    : List.of(primitive.isFenceDevice() ? "stonith" : "resource", "remove", primitive.name()));
+            say(primitive, primitive.agent().isRemoteAgent() ? List.of("cluster", "node", "remove-remote", primitive.name())
+                    : List.of(primitive.agent().isFenceAgent() ? "stonith" : "resource", "remove", primitive.name()));
         }
     }
 
@@ -215,13 +215,15 @@ final class ResourceCommands {
             words.addAll(meta);
         }
         if (!words.isEmpty()) {
-            say(is, Stream.concat(Stream.of(is.isFenceDevice() ? "stonith" : "resource", "update", is.name()), words.stream()).toList());
+            say(is, Stream.concat(Stream.of(is.agent().isFenceAgent() ? "stonith" : "resource", "update", is.name()), words.stream())
+                    .toList());
         }
         steps.addAll(undeclared.setParameters(forced));
         updated.stream().filter(undeclared::needsForce).map(undeclared::update).forEach(steps::add);
         operations.ifPresent(
-                changed -> changed.gone().forEach(index -> say(is, Stream.concat(version.removeOperation(is.isFenceDevice()).stream(),
-                        Stream.of(operationId(was, index))).toList())));
+                changed -> changed.gone().forEach(index -> say(is,
+                        Stream.concat(version.removeOperation(is.agent().isFenceAgent()).stream(),
+                                Stream.of(operationId(was, index))).toList())));
         List<String> utilization = ValueWords.pairs(was.utilization(), is.utilization());
         if (!utilization.isEmpty()) {
             say(is, Stream.concat(Stream.of("resource", "utilization", is.name()), utilization.stream()).toList());

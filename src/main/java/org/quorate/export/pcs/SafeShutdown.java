@@ -125,7 +125,8 @@ record SafeShutdown(Facts facts) {
     }
 
     Optional<Primitive> resource(ElementId vm) {
-        return facts.topology().all(Primitive.class).filter(each -> !each.isRemoteConnection() && each.machine().equals(Optional.of(vm)))
+        return facts.topology().all(Primitive.class)
+                .filter(each -> !facts.isRemoteConnection(each) && each.machine().equals(Optional.of(vm)))
                 .findFirst();
     }
 }

@@ -21,6 +21,7 @@ import org.quorate.model.Machine;
 import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
 import org.quorate.model.QuorumDevice;
+import org.quorate.model.Resolution;
 import org.quorate.model.Topology;
 
 /// Records the interfaces of machines, and the addresses to which they resolve the host names that the cluster uses.
@@ -40,7 +41,7 @@ public final class NetworkNames {
         }
         topology.quorumDevice().flatMap(QuorumDevice::host).ifPresent(this::use);
         AgentDescriptions agents = AgentDescriptions.of(topology);
-        topology.all(Primitive.class).forEach(resource -> add(resource, agents.of(resource)));
+        topology.all(Primitive.class).map(new Resolution(topology)::of).forEach(resource -> add(resource, agents.of(resource)));
     }
 
     /// Returns the topology with what the machines report. A report replaces an earlier one.
@@ -80,7 +81,7 @@ public final class NetworkNames {
     }
 
     private void add(Primitive resource, AgentBehaviour agent) {
-        if (resource.isRemoteConnection()) {
+        if (resource.agent().isRemoteAgent()) {
             use(resource.name());
         }
         resource.guestNode().ifPresent(this::use);

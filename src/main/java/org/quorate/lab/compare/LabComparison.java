@@ -92,7 +92,7 @@ public final class LabComparison {
                 .distinct().map(node -> new StepComparison.FencingRow(node, find(predicted, node), find(observed.fenced(), node))).toList();
         List<Unavailable> unavailable = new ObservedStep(facts, List.of(), outcome, observed).unavailable();
         List<StepComparison.ResourceRow> rows = facts.topology().all(Primitive.class)
-                .filter(each -> !each.isFenceDevice() && !(facts.resources().outermost(each) instanceof Bundle))
+                .filter(each -> !facts.isFenceDevice(each) && !(facts.resources().outermost(each) instanceof Bundle))
                 .map(each -> row(each, outcome, observed, unavailable)).toList();
         return new StepComparison(outcome, observed, fencing, new Ties(facts, outcome, earlier).mark(rows),
                 new Interruptions(outcome, observed, earlier).rows(Services.of(facts)));

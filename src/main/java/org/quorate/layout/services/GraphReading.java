@@ -59,7 +59,7 @@ final class GraphReading {
 
     private boolean isInfrastructure(Resource resource) {
         List<Primitive> primitives = resources.primitives(resource).toList();
-        return !primitives.isEmpty() && primitives.stream().allMatch(each -> each.isFenceDevice() || each.isRemoteConnection());
+        return !primitives.isEmpty() && primitives.stream().allMatch(each -> facts.isFenceDevice(each) || facts.isRemoteConnection(each));
     }
 
     private void addBox(Resource top) {

@@ -153,8 +153,8 @@ final class Overrides {
             NvSet meant = resolution.writtenOut(stored);
             boolean hasName = meant.pair(name).isPresent();
             NvSet set = hasName ? meant : stored;
-            boolean isHome = values.size() == 1 && !unplaced.isEmpty() && set.reference().isEmpty() && appliesAlike(meant, values
-                    .getFirst());
+            boolean isHome = values.size() == 1 && !unplaced.isEmpty() && set.reference().isEmpty()
+                    && appliesAlike(meant, values.getFirst());
             Optional<Nv> pair = isHome ? unplaced.removeFirst().pair(name) : Optional.empty();
             NvSet changed = set.withValue(name, pair.map(Nv::value));
             if (!hasName || !changed.pairs().isEmpty() || !changed.foreign().isEmpty()) {

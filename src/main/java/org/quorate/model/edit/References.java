@@ -44,6 +44,7 @@ import org.quorate.model.SiteLink;
 import org.quorate.model.Switch;
 import org.quorate.model.Tag;
 import org.quorate.model.Template;
+import org.quorate.model.Topology;
 import org.quorate.model.Unmodelled;
 import org.quorate.model.VirtualMachine;
 
@@ -57,10 +58,12 @@ public final class References {
     private final Set<String> roles = new HashSet<>();
     /// all CIB ids of whatever goes, for tags
     private final Set<String> cibIds = new HashSet<>();
+    private final Topology topology;
     private final StoredDevices devices;
 
     private References(Predicate<ElementId> lost, Elements elements) {
         this.lost = lost;
+        topology = Topology.EMPTY.withElements(elements);
         devices = new StoredDevices(elements);
     }
 
@@ -71,7 +74,8 @@ public final class References {
         }
         elements.of(Pdu.class).forEach(pdu -> references.units.add(pdu.id()));
         // a node that two elements state is there as long as one of them is
-        elements.stream().filter(element -> !ids.contains(element.id())).flatMap(element -> node(element).stream()).forEach(references.nodes::remove);
+        elements.stream().filter(element -> !ids.contains(element.id())).flatMap(element -> references.node(element).stream())
+                .forEach(references.nodes::remove);
         return references;
     }
 
@@ -94,10 +98,10 @@ public final class References {
     }
 
     /// The name of the node that an element makes.
-    private static Optional<String> node(Element element) {
+    private Optional<String> node(Element element) {
         return switch (element) {
             case ClusterNode node -> Optional.of(node.name());
-            case Primitive primitive -> primitive.isRemoteConnection() ? Optional.of(primitive.name()) : primitive.guestNode();
+            case Primitive primitive -> topology.isRemoteConnection(primitive) ? Optional.of(primitive.name()) : primitive.guestNode();
             default -> Optional.empty();
         };
     }

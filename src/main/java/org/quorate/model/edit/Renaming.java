@@ -29,6 +29,7 @@ import org.quorate.model.Resource;
 import org.quorate.model.Score;
 import org.quorate.model.Tag;
 import org.quorate.model.Template;
+import org.quorate.model.Topology;
 import org.quorate.model.Value;
 
 /// Giving an element another name wherever it is spoken of.
@@ -60,7 +61,8 @@ public final class Renaming {
             renamed = mapped(renamed, each -> roleRenamed(each, old, name));
         }
         boolean node = element instanceof ClusterNode
-                || element instanceof Primitive primitive && primitive.isRemoteConnection() && !isOfAnother(elements, id, old);
+                || element instanceof Primitive primitive && design.topology().isRemoteConnection(primitive)
+                && !isOfAnother(design.topology(), id, old);
         if (node) {
             renamed = nodeRenamedInAll(renamed, old, name);
         }
@@ -69,10 +71,11 @@ public final class Renaming {
     }
 
     /// Whether a cluster node has the name of a remote or guest node, or another of these has it: then what speaks of it means that one.
-    private static boolean isOfAnother(Elements elements, ElementId id, String name) {
-        return elements.of(ClusterNode.class).anyMatch(node -> node.name().equalsIgnoreCase(name))
-                || elements.of(Primitive.class).filter(primitive -> !primitive.id().equals(id)).anyMatch(primitive ->
-                        primitive.guestNode().equals(Optional.of(name)) || primitive.isRemoteConnection() && primitive.name().equals(name));
+    private static boolean isOfAnother(Topology topology, ElementId id, String name) {
+        return topology.all(ClusterNode.class).anyMatch(node -> node.name().equalsIgnoreCase(name))
+                || topology.all(Primitive.class).filter(primitive -> !primitive.id().equals(id)).anyMatch(primitive ->
+                        primitive.guestNode().equals(Optional.of(name)) || topology.isRemoteConnection(primitive)
+                                && primitive.name().equals(name));
     }
 
     /// Replaces an object by one of another type with the same id. Scenarios and accepted risks follow, from `host:n1` to `vm:n1`.
@@ -94,7 +97,7 @@ public final class Renaming {
             if (old.isEmpty()) {
                 return design;
             }
-            boolean shared = isOfAnother(elements, vmResource, old.get());
+            boolean shared = isOfAnother(design.topology(), vmResource, old.get());
             Elements renamed = shared ? elements : nodeRenamedInAll(elements, old.get(), name);
             Primitive primitive = renamed.find(vmResource, Primitive.class).orElseThrow();
             Primitive changed = primitive.withMetaAttributes(

@@ -38,7 +38,7 @@ final class StoredDevices {
                     Primitive.of(template.id(), template.name(), template.agent()).withInstanceAttributes(template.instanceAttributes()));
             default -> Optional.empty();
         };
-        return resource.filter(Primitive::isFenceDevice);
+        return resource.filter(topology::isFenceDevice);
     }
 
     /// Changes the own parameters of a fence device or of its template. Other objects stay as they are.

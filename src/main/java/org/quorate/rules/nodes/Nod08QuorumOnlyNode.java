@@ -49,7 +49,7 @@ final class Nod08QuorumOnlyNode extends BuiltInRule {
 
     private static boolean isService(Resource resource) {
         return !(resource instanceof Clone)
-                && !(resource instanceof Primitive primitive && (primitive.isFenceDevice() || primitive.isRemoteConnection()));
+                && !(resource instanceof Primitive primitive && (primitive.agent().isFenceAgent() || primitive.agent().isRemoteAgent()));
     }
 
     /// Whether a service may run on a node where nobody wants it in particular.

@@ -75,7 +75,8 @@ final class Nod13AddressesAreReadable extends BuiltInRule {
     /// The addresses at which the cluster reaches a remote node, a fence device or a quorum device.
     private static Stream<String> peerAddresses(Element element) {
         return switch (element) {
-            case Primitive device when device.isFenceDevice() -> Stream.of("ip", "ipaddr").flatMap(name -> device.parameter(name).stream());
+            case Primitive device when device.agent().isFenceAgent() ->
+                    Stream.of("ip", "ipaddr").flatMap(name -> device.parameter(name).stream());
             case Primitive resource -> Remote.writtenAddressOf(resource).stream();
             case QuorumDevice device -> device.host().stream();
             default -> Stream.empty();

@@ -70,7 +70,7 @@ final class Nod17NoPaddedAddresses extends BuiltInRule {
         if (address.octal().isEmpty() || address.octal().equals(address.decimal())) {
             return problem.withCase("one-reading").fix(change(address, address.decimal().orElseThrow()));
         }
-        boolean fences = owners.stream().anyMatch(owner -> owner instanceof Primitive primitive && primitive.isFenceDevice());
+        boolean fences = owners.stream().anyMatch(owner -> owner instanceof Primitive primitive && primitive.agent().isFenceAgent());
         problem = problem.withCase(fences ? WRONG_TARGET : "two-readings");
         if (address.decimal().isPresent()) {
             problem = problem.choice(change(address, address.decimal().get()));

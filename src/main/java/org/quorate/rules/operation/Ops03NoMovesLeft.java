@@ -12,7 +12,6 @@ import org.quorate.finding.Severity;
 import org.quorate.model.Bundle;
 import org.quorate.model.Clone;
 import org.quorate.model.LocationConstraint;
-import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 import org.quorate.model.Score;
 import org.quorate.rules.BuiltInRule;
@@ -72,7 +71,7 @@ final class Ops03NoMovesLeft extends BuiltInRule {
     /// Instances do not move, but a promotion does; a fence device need not run.
     private static boolean failsOver(Facts facts, Resource resource) {
         return resource instanceof Clone clone ? clone.isPromotable()
-                : !(resource instanceof Bundle) && facts.resources().primitives(resource).noneMatch(Primitive::isFenceDevice);
+                : !(resource instanceof Bundle) && facts.resources().primitives(resource).noneMatch(facts::isFenceDevice);
     }
 
     /// The nodes on which it may run, and be promoted.

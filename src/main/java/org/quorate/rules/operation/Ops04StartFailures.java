@@ -84,8 +84,8 @@ final class Ops04StartFailures extends BuiltInRule {
     ///
     /// Source: lib/pengine/failcounts.c, lib/pacemaker/pcmk_sched_nodes.c (`pcmk__threshold_reached`)
     private static Stream<Problem> triedForEver(Facts facts) {
-        List<Primitive> stubborn = facts.topology().all(Primitive.class).filter(primitive -> !primitive.isFenceDevice()
-                && !primitive.isRemoteConnection() && isRetried(facts, primitive) && !hasThreshold(facts, primitive)).toList();
+        List<Primitive> stubborn = facts.topology().all(Primitive.class).filter(primitive -> !facts.isFenceDevice(primitive)
+                && !facts.isRemoteConnection(primitive) && isRetried(facts, primitive) && !hasThreshold(facts, primitive)).toList();
         return stubborn.isEmpty() || hasThreshold(facts.topology().cluster().resourceDefaults()) ? Stream.empty()
                 : Stream.of(Problem.alike(stubborn, some -> triedForEver(facts, some)));
     }

@@ -31,7 +31,8 @@ final class Ops13FailuresAreRecovered extends BuiltInRule {
     @Override
     public Stream<Problem> check(Facts facts) {
         List<Primitive> services = facts.topology().all(Primitive.class)
-                .filter(each -> !each.isFenceDevice() && !each.isRemoteConnection() && !facts.agent(each).mayBe(AgentTrait.WATCHER))
+                .filter(each -> !facts.isFenceDevice(each) && !facts.isRemoteConnection(each)
+                        && !facts.agent(each).mayBe(AgentTrait.WATCHER))
                 .toList();
         Stream<Problem> left = Stream.of("block", "stop", "ignore").flatMap(answer -> answered(facts, services,
                 each -> isRecoveredAsGuest(facts, each, answer) ? Stream.empty() : Actions.monitors(each), answer,

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.nodes.Node;
-import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
@@ -26,7 +25,7 @@ final class Res06OptInNeedsRules extends BuiltInRule {
             return Stream.empty();
         }
         List<String> hosts = facts.nodes().clusterNodes().stream().map(Node::name).toList();
-        return facts.resources().topLevel().filter(resource -> facts.resources().primitives(resource).noneMatch(Primitive::isFenceDevice))
+        return facts.resources().topLevel().filter(resource -> facts.resources().primitives(resource).noneMatch(facts::isFenceDevice))
                 .filter(resource -> facts.locations().allowed(resource).isEmpty())
                 .map(resource -> offered(Problem.of("No location constraint allows %s on any node."
                         .formatted(resource.name()), resource.id())

@@ -92,7 +92,7 @@ final class Res19LookedForInVain extends BuiltInRule {
 
     /// More than the agents themselves, and what every system has.
     private static boolean needsSoftware(Facts facts, Primitive primitive) {
-        return !primitive.isFenceDevice() && primitive.agent().provider().filter("pacemaker"::equals).isEmpty()
+        return !facts.isFenceDevice(primitive) && primitive.agent().provider().filter("pacemaker"::equals).isEmpty()
                 && !facts.agent(primitive).mayBe(AgentTrait.ADDRESS);
     }
 }

@@ -81,7 +81,7 @@ final class Res20KnownParameters extends BuiltInRule {
 
     private static List<String> known(Primitive primitive, AgentMetadata agent) {
         Stream<String> everywhere = Stream.concat(agent.parameters().stream(),
-                primitive.isFenceDevice() ? OptionCatalogue.FENCE_DEVICE.all().stream() : Stream.of()).map(Parameter::name);
+                primitive.agent().isFenceAgent() ? OptionCatalogue.FENCE_DEVICE.all().stream() : Stream.of()).map(Parameter::name);
         Optional<FamilyParameters> limited = FamilyParameters.of(AgentDescriptions.bundled().of(primitive));
         return Stream.concat(everywhere, limited.stream().flatMap(each -> each.names().stream())).toList();
     }
@@ -91,7 +91,7 @@ final class Res20KnownParameters extends BuiltInRule {
         List<String> known = known(primitive, agent);
         return primitive.instanceAttributes().stream().flatMap(set -> set.pairs().stream())
                 .filter(pair -> !pair.name().isBlank() && !known.contains(pair.name()) && !TRACING.contains(pair.name()))
-                .filter(pair -> !(primitive.isFenceDevice() && FENCE_ACTION.matcher(pair.name()).matches()));
+                .filter(pair -> !(primitive.agent().isFenceAgent() && FENCE_ACTION.matcher(pair.name()).matches()));
     }
 
     /// A newer agent may have what the catalogue does not know, so only a likely slip of the keyboard is one.
@@ -114,7 +114,7 @@ final class Res20KnownParameters extends BuiltInRule {
         }
         Problem problem = problem(primitive, pair).as(Severity.INFO)
                 .because("The agent ignores the parameter, which does not exist in %s or earlier.".formatted(CATALOGUE));
-        if (!primitive.isFenceDevice() || pair.name().startsWith("pcmk_")) {
+        if (!facts.isFenceDevice(primitive) || pair.name().startsWith("pcmk_")) {
             return Optional.of(problem);
         }
         // A newer agent may have gained the parameter, and may not fence without it.
@@ -125,7 +125,7 @@ final class Res20KnownParameters extends BuiltInRule {
     /// Such a parameter is probably left from an earlier agent.
     private static boolean isOfOtherFenceAgent(Primitive primitive, Nv pair) {
         AgentCatalogue catalogue = AgentCatalogue.bundled();
-        return primitive.isFenceDevice() && catalogue.entries().stream().map(AgentCatalogue.Entry::name)
+        return primitive.agent().isFenceAgent() && catalogue.entries().stream().map(AgentCatalogue.Entry::name)
                 .filter(name -> name.type().startsWith("fence_")).flatMap(name -> catalogue.find(name).stream())
                 .anyMatch(other -> other.parameter(pair.name()).isPresent());
     }

@@ -96,7 +96,7 @@ final class Res22RunsNowhere extends BuiltInRule {
 
     /// the rules on fencing speak of these: a device that does not run can fence
     private static boolean isFenceDevice(Facts facts, String resource) {
-        return facts.resources().find(resource).filter(found -> found instanceof Primitive primitive && primitive.isFenceDevice())
+        return facts.resources().find(resource).filter(found -> found instanceof Primitive primitive && facts.isFenceDevice(primitive))
                 .isPresent();
     }
 

@@ -48,7 +48,7 @@ final class Res23TimeToStartAndStop extends BuiltInRule {
     }
 
     private static Stream<Problem> ofPrimitives(Facts facts) {
-        return facts.topology().all(Primitive.class).filter(primitive -> !primitive.isFenceDevice())
+        return facts.topology().all(Primitive.class).filter(primitive -> !facts.isFenceDevice(primitive))
                 .map(primitive -> new Hurried(primitive, tooShort(facts, primitive))).filter(each -> !each.times().isEmpty())
                 .collect(Collectors.groupingBy(each -> each.primitive().agent() + each.text(),
                         LinkedHashMap::new, Collectors.toList()))
@@ -90,7 +90,7 @@ final class Res23TimeToStartAndStop extends BuiltInRule {
 
     /// Returns the actions that do not recur and that the cluster can perform. The connection to a remote node is dropped at once.
     private static Set<String> possibleActions(Facts facts, Primitive primitive) {
-        Set<String> actions = new LinkedHashSet<>(primitive.isRemoteConnection() ? List.of("start") : List.of("start", STOP));
+        Set<String> actions = new LinkedHashSet<>(facts.isRemoteConnection(primitive) ? List.of("start") : List.of("start", STOP));
         if (SlowOperations.isPromotable(facts, primitive)) {
             actions.addAll(List.of("promote", "demote"));
         }

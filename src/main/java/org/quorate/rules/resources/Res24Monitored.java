@@ -60,7 +60,7 @@ final class Res24Monitored extends BuiltInRule {
 
     /// The fencer takes care of the watchdog, the daemon sbd of its disks, and Pacemaker itself of the connection to a guest node.
     private static boolean isWatched(Primitive primitive) {
-        return primitive.guestNode().isPresent() || Actions.isRestartedByOther(primitive) || primitive.isFenceDevice()
+        return primitive.guestNode().isPresent() || Actions.isRestartedByOther(primitive) || primitive.agent().isFenceAgent()
                 && Set.of(FenceAgent.WATCHDOG, FenceAgent.SBD).contains(FenceAgent.of(primitive.agent().type()));
     }
 
@@ -70,8 +70,9 @@ final class Res24Monitored extends BuiltInRule {
     }
 
     private static Problem unmonitored(List<Primitive> alike) {
-        Problem problem = problem(alike, "not monitored").withCase(alike.getFirst().isFenceDevice() ? "fence-device" : "unmonitored");
-        return alike.getFirst().isRemoteConnection()
+        Problem problem = problem(alike, "not monitored").withCase(alike.getFirst().agent().isFenceAgent()
+                ? "fence-device" : "unmonitored");
+        return alike.getFirst().agent().isRemoteAgent()
                 ? problem.withCase("remote-node").because("The cluster does not detect a failure of the remote node.").as(Severity.ERROR)
                 : problem.because("Without a recurring monitor, Pacemaker does not detect a failure.");
     }

@@ -119,6 +119,6 @@ final class Res28SomewhereElseToGo extends BuiltInRule {
         return !(resource instanceof Clone clone && !clone.isPromotable()) && !(resource instanceof Bundle)
                 && facts.resources().primitives(resource).findAny().isPresent()
                 && facts.resources().primitives(resource)
-                        .noneMatch(primitive -> primitive.isFenceDevice() || primitive.isRemoteConnection());
+                        .noneMatch(primitive -> facts.isFenceDevice(primitive) || facts.isRemoteConnection(primitive));
     }
 }

@@ -89,7 +89,8 @@ final class Res42StaysWhenNodesReturn extends BuiltInRule {
     private static Optional<Return> of(Facts facts, PlacementTrials trials, Resource resource) {
         List<Primitive> parts = facts.resources().primitives(resource).toList();
         boolean moves = !(resource instanceof Clone) && !(resource instanceof Bundle) && !parts.isEmpty()
-                && parts.stream().noneMatch(each -> each.isFenceDevice() || each.isRemoteConnection() || each.machine().isPresent()
+                && parts.stream().noneMatch(each -> facts.isFenceDevice(each) || facts.isRemoteConnection(each)
+                        || each.machine().isPresent()
                         || each.meta("allow-migrate").filter(CibBoolean::isTrue).isPresent());
         List<Node> allowed = moves ? facts.locations().allowed(resource) : List.of();
         if (allowed.size() < 2 || facts.locations().preferred(resource).isEmpty()

@@ -42,7 +42,7 @@ final class Res44WhereItsAddressIs extends BuiltInRule {
                         .stream())
                 .toList();
         return facts.topology().all(Primitive.class)
-                .filter(each -> !each.isFenceDevice() && !each.isRemoteConnection() && !facts.agent(each).mayBe(AgentTrait.DNS))
+                .filter(each -> !facts.isFenceDevice(each) && !facts.isRemoteConnection(each) && !facts.agent(each).mayBe(AgentTrait.DNS))
                 .filter(each -> FloatingAddress.of(facts, each).isEmpty())
                 .flatMap(user -> user.instanceAttributes().stream().flatMap(set -> set.pairs().stream())
                         .filter(pair -> OWN.contains(pair.name())).distinct()

@@ -32,7 +32,7 @@ final class Res50OperationsDoTheirWork extends BuiltInRule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        return facts.topology().all(Primitive.class).filter(primitive -> !primitive.isFenceDevice()).flatMap(primitive -> Stream.of(
+        return facts.topology().all(Primitive.class).filter(primitive -> !facts.isFenceDevice(primitive)).flatMap(primitive -> Stream.of(
                 primitive.operations().stream().flatMap(operation -> problem(facts, primitive, operation).stream()),
                 Actions.monitors(primitive).flatMap(monitor -> hurried(facts, primitive, monitor).stream()).limit(1),
                 slow(facts, primitive).stream(), failingHolders(facts, primitive).stream()).flatMap(problems -> problems));

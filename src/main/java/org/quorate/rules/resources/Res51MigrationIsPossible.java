@@ -20,7 +20,8 @@ final class Res51MigrationIsPossible extends BuiltInRule {
     @Override
     public Stream<Problem> check(Facts facts) {
         return facts.topology().all(Primitive.class).filter(each -> each.meta("allow-migrate").filter(CibBoolean::isTrue).isPresent())
-                .filter(each -> !each.isRemoteConnection() && !each.isFenceDevice() && facts.resources().cloneOf(each.name()).isEmpty())
+                .filter(each -> !facts.isRemoteConnection(each) && !facts.isFenceDevice(each)
+                        && facts.resources().cloneOf(each.name()).isEmpty())
                 .flatMap(each -> unable(each).or(() -> held(facts, each)).stream());
     }
 
@@ -44,6 +45,6 @@ final class Res51MigrationIsPossible extends BuiltInRule {
     private static boolean mayMigrate(Facts facts, Primitive primitive) {
         return Stream.of(primitive.metaAttributes(), facts.resources().outermost(primitive).metaAttributes(),
                 facts.topology().cluster().resourceDefaults()).flatMap(sets -> NvSet.text(sets, "allow-migrate").stream()).findFirst()
-                .map(CibBoolean::isTrue).orElseGet(primitive::isRemoteConnection);
+                .map(CibBoolean::isTrue).orElseGet(() -> facts.isRemoteConnection(primitive));
     }
 }

@@ -41,7 +41,7 @@ final class Res72NodesAreHealthy extends BuiltInRule {
         if (health <= Score.MINUS_INFINITY.orZero()) {
             return problem.because("Pacemaker keeps resources off the node, unless they have allow-unhealthy-nodes=true.");
         }
-        boolean keepsServiceOff = facts.topology().all(Primitive.class).filter(each -> !each.isFenceDevice())
+        boolean keepsServiceOff = facts.topology().all(Primitive.class).filter(each -> !facts.isFenceDevice(each))
                 .flatMap(each -> facts.locations().score(facts.resources().outermost(each), node).stream())
                 .anyMatch(score -> score >= 0 && score + health < 0);
         Problem lowered = problem.withCase("lowered").because(

@@ -43,7 +43,7 @@ record Stack(List<Primitive> parts) {
         List<Set<String>> joined = new ConnectivityInspector<>(graph).connectedSets();
         Map<String, Integer> numbers = new HashMap<>();
         IntStream.range(0, joined.size()).forEach(number -> joined.get(number).forEach(name -> numbers.put(name, number)));
-        return facts.topology().all(Primitive.class).filter(each -> !each.isFenceDevice())
+        return facts.topology().all(Primitive.class).filter(each -> !facts.isFenceDevice(each))
                 .collect(Collectors.groupingBy(each -> numbers.getOrDefault(each.name(), -1), LinkedHashMap::new, Collectors.toList()))
                 .values().stream().map(Stack::new).toList();
     }

@@ -112,7 +112,7 @@ public record RollingUpdate(List<Step> steps, List<String> cautions) {
 
     /// Plans the upgrade of all nodes but some.
     public static RollingUpdate without(Set<String> omitted, Facts facts, WhatIf whatIf) {
-        Set<String> aids = facts.topology().all(Primitive.class).filter(each -> each.isFenceDevice() || each.isRemoteConnection())
+        Set<String> aids = facts.topology().all(Primitive.class).filter(each -> facts.isFenceDevice(each) || facts.isRemoteConnection(each))
                 .map(Primitive::name).collect(Collectors.toSet());
         List<Node> left = Stream.of(Node.Kind.CLUSTER, Node.Kind.REMOTE).flatMap(facts.nodes()::of)
                 .filter(node -> !omitted.contains(node.name())).collect(Collectors.toCollection(ArrayList::new));

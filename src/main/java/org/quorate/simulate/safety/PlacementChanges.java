@@ -152,7 +152,7 @@ final class PlacementChanges {
     }
 
     private static boolean needsNode(Resource resource) {
-        return resource instanceof Bundle || (resource instanceof Primitive primitive && !primitive.isFenceDevice());
+        return resource instanceof Bundle || (resource instanceof Primitive primitive && !primitive.agent().isFenceAgent());
     }
 
     private static Set<Node> places(Facts facts, Resource resource) {

@@ -26,7 +26,7 @@ record RunningResources(Map<ElementId, Set<String>> nodes, Set<ElementId> promot
         SchedulingProblem problem = stable.state().problem();
         Placement placement = Placement.of(problem, stable.assignment());
         Function<String, Optional<ElementId>> resource = instance -> facts.resources().find(problem.configured(instance))
-                .filter(each -> !(each instanceof Primitive primitive && primitive.isFenceDevice())).map(Resource::id);
+                .filter(each -> !(each instanceof Primitive primitive && facts.isFenceDevice(primitive))).map(Resource::id);
         RunningResources running = new RunningResources(new LinkedHashMap<>(), new LinkedHashSet<>(), new HashSet<>());
         for (String instance : placement.nodes().keySet()) {
             Optional<ElementId> id = resource.apply(instance);

@@ -136,7 +136,7 @@ public final class EquivalentFailures {
         Set<String> nodes = new HashSet<>();
         for (String name : plan.failures().condition().paths().stranded()) {
             if (facts.resources().find(name).orElse(null) instanceof Primitive primitive) {
-                (primitive.isRemoteConnection() ? Optional.of(name) : primitive.guestNode()).ifPresent(nodes::add);
+                (facts.isRemoteConnection(primitive) ? Optional.of(name) : primitive.guestNode()).ifPresent(nodes::add);
             }
         }
         return nodes;

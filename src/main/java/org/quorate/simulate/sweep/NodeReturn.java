@@ -39,7 +39,7 @@ public record NodeReturn(String node, List<String> interrupted) {
         Outcome back = Predictions.of(whatIf).play(List.of(List.of(new Event.Fail(part)), repair)).getLast();
         return new NodeReturn(node.name(),
                 back.fates().stream().filter(fate -> fate.from().isPresent() && INTERRUPTING.contains(fate.turn()))
-                        .filter(fate -> facts.topology().named(Primitive.class, fate.resource()).filter(Primitive::isFenceDevice).isEmpty())
+                        .filter(fate -> facts.topology().named(Primitive.class, fate.resource()).filter(facts::isFenceDevice).isEmpty())
                         .map(Fate::instance).toList());
     }
 }

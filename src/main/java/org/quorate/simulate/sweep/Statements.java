@@ -133,7 +133,7 @@ public final class Statements {
 
     /// Pacemaker's own agents and those of the resource-agents package are known even without a description.
     private boolean hasUnknownAgent(String resource) {
-        return facts.resources().find(resource).orElse(null) instanceof Primitive primitive && !primitive.isFenceDevice()
+        return facts.resources().find(resource).orElse(null) instanceof Primitive primitive && !facts.isFenceDevice(primitive)
                 && primitive.agent().provider().filter(KNOWN_PROVIDERS::contains).isEmpty()
                 && facts.agents().describe(primitive.agent()).isEmpty();
     }

@@ -70,7 +70,7 @@ final class TieBreaks {
 
     /// A dependent connection and a live migration use fencing and paths that are known only after the placement.
     private boolean recoversWithin(Primitive primitive, Symmetry.Cell cell) {
-        if (primitive.isRemoteConnection()) {
+        if (facts.isRemoteConnection(primitive)) {
             return !constrained.contains(primitive.name()) && facts.resources().parent(primitive.name()).isEmpty();
         }
         return Preferences.runsOnClusterNodesOnly(primitive) || (!problem.isMigratable(primitive.name())

@@ -185,7 +185,7 @@ final class InducedTimeouts {
         List<Kind> kinds = switch (attempt.action()) {
             case "stop", "demote" -> List.of(Kind.STOP);
             case "boot" -> List.of(Kind.CONNECTION);
-            default -> attempt.primitive().isRemoteConnection() ? List.of(Kind.CONNECTION) : List.of(Kind.SERVICES, Kind.MACHINES);
+            default -> facts.isRemoteConnection(attempt.primitive()) ? List.of(Kind.CONNECTION) : List.of(Kind.SERVICES, Kind.MACHINES);
         };
         List<TimelineStep> own = planned.timeline().stream().filter(step -> kinds.contains(step.kind()) && step.ending() == Ending.DONE
                 && step.elements().contains(attempt.primitive().id())).toList();

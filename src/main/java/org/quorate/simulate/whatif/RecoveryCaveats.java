@@ -57,7 +57,7 @@ public final class RecoveryCaveats {
         boolean migrates = primitives(facts, outcome, fate -> fate.turn() == Turn.MIGRATED)
                 .anyMatch(each -> each.guestNode().isPresent());
         List<String> retried = primitives(facts, outcome, fate -> migrates && fate.to().isEmpty())
-                .filter(each -> each.isRemoteConnection() && !DisabledResources.of(facts).contains(each)
+                .filter(each -> facts.isRemoteConnection(each) && !DisabledResources.of(facts).contains(each)
                         && each.parameter("reconnect_interval").flatMap(Durations::millis).orElse(0L) > 0)
                 .map(Primitive::name).toList();
         return retried.isEmpty() ? Optional.empty() : Optional.of(new Gap(MIGRATION, "no",

@@ -145,7 +145,8 @@ class ConnectionAddressesTest {
     }
 
     private static Design connected(Design design, String resource, String address) {
-        return Edit.put("", ConnectionPorts.withAddress(design.topology().named(Primitive.class, resource).orElseThrow(), address))
+        return Edit.put("", ConnectionPorts.withAddress(design.topology(),
+                design.topology().named(Primitive.class, resource).orElseThrow(), address))
                 .apply(design);
     }
 

@@ -184,7 +184,7 @@ final class Sketch {
         design.topology().all(ClusterNode.class).filter(node -> node.machine().equals(machine))
                 .forEach(node -> typed.add(node.withAddresses(List.of(address("ring0", box), address("ring1", box)))));
         for (Primitive resource : design.topology().all(Primitive.class).filter(each -> each.machine().equals(machine)).toList()) {
-            Primitive addressed = box.isNode() ? ConnectionPorts.withAddress(resource, address("ring0", box)) : resource;
+            Primitive addressed = box.isNode() ? ConnectionPorts.withAddress(design.topology(), resource, address("ring0", box)) : resource;
             typed.add(box.role.isManaged() ? with(addressed, "config", folder + box.name + ".xml") : addressed);
         }
         return Edit.put("", typed).apply(design);

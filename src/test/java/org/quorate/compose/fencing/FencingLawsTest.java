@@ -110,7 +110,7 @@ class FencingLawsTest {
     }
 
     private static List<Primitive> services(Design design) {
-        return design.topology().all(Primitive.class).filter(primitive -> !primitive.isFenceDevice()).toList();
+        return design.topology().all(Primitive.class).filter(primitive -> !design.topology().isFenceDevice(primitive)).toList();
     }
 
     /// The watchdog needs no device, and has none before Pacemaker 2.1.2.

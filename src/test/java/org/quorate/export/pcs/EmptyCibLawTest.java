@@ -97,7 +97,8 @@ class EmptyCibLawTest {
     /// `setup` adds them before `build` runs.
     private static Design withRemoteNodesFirst(Design design) {
         List<Element> sorted = design.topology().elements().stream()
-                .sorted(Comparator.comparing(each -> !(each instanceof Primitive primitive && primitive.isRemoteConnection()))).toList();
+                .sorted(Comparator.comparing(each -> !(each instanceof Primitive primitive
+                        && design.topology().isRemoteConnection(primitive)))).toList();
         return design.withTopology(design.topology().withElements(Elements.of(sorted)));
     }
 }

@@ -44,7 +44,8 @@ record RandomSituation(String name, Facts facts, List<List<String>> steps) {
         String member = "node:" + members.getFirst();
         List<String> others = members.subList(1, members.size());
         List<String> remotes = facts.nodes().of(Node.Kind.REMOTE).map(Node::name).toList();
-        String service = any(facts.topology().all(Primitive.class).filter(each -> !each.isFenceDevice() && !each.isRemoteConnection())
+        String service = any(facts.topology().all(Primitive.class)
+                .filter(each -> !facts.isFenceDevice(each) && !facts.isRemoteConnection(each))
                 .map(Primitive::name).toList(), random);
         return switch (kind) {
             case 0 -> List.of(List.of(member));

@@ -94,7 +94,7 @@ public final class WrittenVolumes {
 
     private void collect(Primitive resource, Set<WrittenVolume> found, Set<String> visited) {
         AgentBehaviour agent = facts.agent(resource);
-        if (resource.isFenceDevice() || resource.isRemoteConnection() || !visited.add(resource.name())) {
+        if (facts.isFenceDevice(resource) || facts.isRemoteConnection(resource) || !visited.add(resource.name())) {
             return;
         }
         Optional<String> device = agent.value(Verb.WRITES);

@@ -40,7 +40,7 @@ public enum InspectorField {
     ALLOWED_NODES("Allowed nodes", "allowed-nodes", InspectorField::isService),
     COLOCATED_WITH("Colocated with", "colocated-with", InspectorField::isService),
     STARTS_AFTER("Starts after", "starts-after", InspectorField::isService),
-    UTILIZATION("Utilization", "utilization", element -> element instanceof Primitive primitive && !primitive.isFenceDevice());
+    UTILIZATION("Utilization", "utilization", element -> element instanceof Primitive primitive && !primitive.agent().isFenceAgent());
 
     private final String title;
     private final String component;

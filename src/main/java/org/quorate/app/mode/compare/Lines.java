@@ -254,7 +254,7 @@ record Lines(Compared compared, Set<String> toggled, boolean whole) {
     private int fencingRank(ObjectChange change) {
         Design design = change.kind() == Kind.REMOVED ? compared.comparison().before() : compared.comparison().after();
         return switch (change.element().flatMap(design.topology()::find).orElse(null)) {
-            case Primitive primitive when primitive.isFenceDevice() -> 1;
+            case Primitive primitive when design.topology().isFenceDevice(primitive) -> 1;
             case FencingLevel _ -> 2;
             case null, default -> 0;
         };

@@ -146,7 +146,7 @@ final class Clues {
                 + (totem.consensusWritten() ? seconds(totem.consensus()) : "1.2 times the token timeout"));
         Map<String, String> byNode = new LinkedHashMap<>();
         for (FencingOutcome lost : outcome.fenced()) {
-            facts.topology().find(lost.element(), Primitive.class).filter(Primitive::isRemoteConnection)
+            facts.topology().find(lost.element(), Primitive.class).filter(facts::isRemoteConnection)
                     .ifPresent(connection -> byNode.put(lost.node(), monitors(connection)));
         }
         lines.addAll(merged(byNode));

@@ -135,7 +135,7 @@ final class QuestionPlayback implements Probe {
     @Override
     public boolean showsLinks(ElementId element) {
         return session.design().topology().find(element, Primitive.class)
-                .filter(resource -> !resource.isFenceDevice() && resource.machine().isEmpty()).isPresent();
+                .filter(resource -> !session.facts().isFenceDevice(resource) && resource.machine().isEmpty()).isPresent();
     }
 
     /// The frame would give away what the failure affects.

@@ -33,7 +33,7 @@ public record WhyQuestion(String resource, Meaning meaning, Optional<Outcome> ou
         if (element instanceof Resource) {
             return Optional.of(element.name());
         }
-        return facts.topology().all(Primitive.class).filter(each -> !each.isRemoteConnection()).filter(each -> switch (element) {
+        return facts.topology().all(Primitive.class).filter(each -> !facts.isRemoteConnection(each)).filter(each -> switch (element) {
             case VirtualMachine vm -> each.machine().equals(Optional.of(vm.id()));
             case RemoteNodeEntry node -> each.guestNode().equals(Optional.of(node.name()));
             default -> false;
@@ -47,7 +47,8 @@ public record WhyQuestion(String resource, Meaning meaning, Optional<Outcome> ou
     }
 
     boolean isAboutFenceDevice() {
-        return meaning.facts().resources().find(resource).orElse(null) instanceof Primitive primitive && primitive.isFenceDevice();
+        return meaning.facts().resources().find(resource).orElse(null) instanceof Primitive primitive
+                && meaning.facts().isFenceDevice(primitive);
     }
 
     /// Runs the scheduler.

@@ -50,7 +50,7 @@ public final class FencingCommand {
     /// Whether an object is a node that the dialog lists, the machine of one, or takes part in fencing.
     public static boolean concerns(Element element, Facts facts) {
         return element instanceof Pdu || element instanceof FencingLevel
-                || element instanceof Primitive primitive && primitive.isFenceDevice()
+                || element instanceof Primitive primitive && facts.isFenceDevice(primitive)
                 || facts.nodes().all().stream().anyMatch(node -> node.kind() != Node.Kind.GUEST
                         && (node.element().equals(element.id()) || node.machine().equals(Optional.of(element.id()))));
     }

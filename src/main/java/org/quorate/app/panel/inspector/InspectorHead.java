@@ -42,7 +42,7 @@ final class InspectorHead extends HBox {
         Kind is = Kinds.of(element, facts);
         List<String> places = places(element, facts.topology());
         String agent = element instanceof Primitive primitive
-                ? primitive.isFenceDevice() ? ", " + primitive.agent().type() : " · " + Summary.of(primitive) : "";
+                ? facts.isFenceDevice(primitive) ? ", " + primitive.agent().type() : " · " + Summary.of(primitive) : "";
         if (element instanceof FencingLevel(var _, String name, FencingLevel.NodeTarget(String node), String index, var _, var _)) {
             long levels = facts.topology().all(FencingLevel.class).filter(level -> level.target().equals(new FencingLevel.NodeTarget(node))).count();
             present(is, "Fencing of " + node, "Level %s (%d in total): %s".formatted(index, levels, name));

@@ -155,7 +155,7 @@ public final class Outline {
         return Optional.ofNullable(holders.get(resource));
     }
 
-    private static Optional<String> heading(Element element) {
+    private Optional<String> heading(Element element) {
         return switch (element) {
             case Site _, Rack _, Host _ -> Optional.empty();
             case Network _, Switch _, SiteLink _ -> Optional.of("Networks");
@@ -164,7 +164,7 @@ public final class Outline {
             case VirtualMachine _ -> Optional.of("Virtual machines");
             case ClusterNode _ -> Optional.of("Cluster nodes");
             case QuorumDevice _ -> Optional.of("Quorum");
-            case Primitive primitive when primitive.isFenceDevice() -> Optional.of("Fence devices");
+            case Primitive primitive when topology.isFenceDevice(primitive) -> Optional.of("Fence devices");
             case Primitive _, Group _, Clone _, Bundle _ -> Optional.of("Services");
             case Template _ -> Optional.of("Templates");
             case Tag _ -> Optional.of("Tags");

@@ -102,7 +102,7 @@ public final class TodoList {
     private StepState goalState() {
         Design design = session.design();
         if (!design.hasGoals() && design.scenarios().isEmpty()) {
-            return CheckedSteps.noGoals(design.topology().all(Primitive.class).anyMatch(each -> !each.isFenceDevice()));
+            return CheckedSteps.noGoals(design.topology().all(Primitive.class).anyMatch(each -> !design.topology().isFenceDevice(each)));
         }
         if (!goals.isExpected() || (goals.isPending() && goals.required().isEmpty())) {
             return StepState.of(Mark.NONE, goals.isExpected() ? "checking" : "not checked", CheckedSteps.GOALS);

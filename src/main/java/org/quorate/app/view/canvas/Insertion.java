@@ -120,7 +120,8 @@ final class Insertion {
 
     private static boolean ties(Picture picture, PaletteItem item, Optional<ElementId> onto) {
         return item == PaletteItem.SERVICE && onto.flatMap(picture.design().topology()::find).filter(other -> other instanceof Clone
-                || other instanceof Primitive primitive && primitive.guestNode().isEmpty() && !primitive.isRemoteConnection()).isPresent();
+                || other instanceof Primitive primitive && primitive.guestNode().isEmpty()
+                && !picture.facts().isRemoteConnection(primitive)).isPresent();
     }
 
     /// the selected element, what lies around it, for a node the only site, the empty canvas

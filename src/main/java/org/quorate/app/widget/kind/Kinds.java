@@ -106,10 +106,10 @@ public final class Kinds {
     }
 
     private static Kind of(Primitive primitive, Facts facts) {
-        if (primitive.isFenceDevice()) {
+        if (facts.isFenceDevice(primitive)) {
             return Kind.FENCE_DEVICE;
         }
-        if (primitive.isRemoteConnection()) {
+        if (facts.isRemoteConnection(primitive)) {
             return Kind.CONNECTION;
         }
         return facts.topology().find(primitive.machine(), VirtualMachine.class).isPresent() || primitive.guestNode().isPresent()

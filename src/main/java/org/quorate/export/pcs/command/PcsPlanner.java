@@ -137,7 +137,7 @@ public final class PcsPlanner {
 
     private static void append(List<Part> parts, ClusterElement element, List<Step> steps) {
         String title = title(element);
-        boolean isRemote = element instanceof Primitive primitive && primitive.isRemoteConnection();
+        boolean isRemote = element instanceof Primitive primitive && primitive.agent().isRemoteAgent();
         if (!parts.isEmpty() && parts.getLast().addsRemoteNodes() == isRemote && parts.getLast().title().equals(title)) {
             Part last = parts.removeLast();
             parts.add(last.withSteps(Stream.concat(last.steps().stream(), steps.stream()).toList()));
@@ -148,8 +148,8 @@ public final class PcsPlanner {
 
     private static String title(ClusterElement element) {
         return switch (element) {
-            case Primitive primitive when primitive.isFenceDevice() -> "Fence devices";
-            case Primitive primitive when primitive.isRemoteConnection() -> "Remote nodes";
+            case Primitive primitive when primitive.agent().isFenceAgent() -> "Fence devices";
+            case Primitive primitive when primitive.agent().isRemoteAgent() -> "Remote nodes";
             case Primitive primitive when primitive.guestNode().isPresent() -> "Guest node VMs";
             default -> "Resources";
         };

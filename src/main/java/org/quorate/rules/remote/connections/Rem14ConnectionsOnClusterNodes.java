@@ -7,7 +7,6 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.nodes.Node;
 import org.quorate.analysis.nodes.Remote;
 import org.quorate.model.LocationConstraint;
-import org.quorate.model.Primitive;
 import org.quorate.model.Score;
 import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.GoalImpact;
@@ -22,7 +21,7 @@ final class Rem14ConnectionsOnClusterNodes extends BuiltInRule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        return facts.remotes().stream().map(Remote::resource).filter(Primitive::isRemoteConnection)
+        return facts.remotes().stream().map(Remote::resource).filter(facts::isRemoteConnection)
                 .flatMap(connection -> facts.locations().of(connection).stream()
                 .flatMap(constraint -> wrongNode(facts, constraint).stream()
                         .map(node -> Problem.of(constraint.name() + " places connection resource " + connection.name() + " on "

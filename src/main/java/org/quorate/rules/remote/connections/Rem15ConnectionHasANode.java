@@ -23,7 +23,7 @@ final class Rem15ConnectionHasANode extends BuiltInRule {
     @Override
     public Stream<Problem> check(Facts facts) {
         List<String> members = facts.nodes().clusterNodes().stream().map(Node::name).toList();
-        return members.isEmpty() ? Stream.empty() : facts.remotes().stream().map(Remote::resource).filter(Primitive::isRemoteConnection)
+        return members.isEmpty() ? Stream.empty() : facts.remotes().stream().map(Remote::resource).filter(facts::isRemoteConnection)
                 .filter(connection -> facts.locations().allowedClusterNodes(connection).isEmpty())
                 .map(connection -> Problem.of("No cluster node may run the connection resource of remote node " + connection.name() + ".",
                         connection.id())

@@ -22,8 +22,9 @@ final class Rem29NotARemoteInsideAVm extends BuiltInRule {
     @Override
     public Stream<Problem> check(Facts facts) {
         Map<Optional<ElementId>, List<Primitive>> byMachine = facts.topology().all(Primitive.class)
-                .filter(vm -> !vm.isRemoteConnection()).collect(Collectors.groupingBy(Primitive::machine));
-        return facts.topology().all(Primitive.class).filter(primitive -> primitive.isRemoteConnection() && primitive.machine().isPresent())
+                .filter(vm -> !facts.isRemoteConnection(vm)).collect(Collectors.groupingBy(Primitive::machine));
+        return facts.topology().all(Primitive.class)
+                .filter(primitive -> facts.isRemoteConnection(primitive) && primitive.machine().isPresent())
                 .flatMap(connection -> byMachine.getOrDefault(connection.machine(), List.of()).stream()
                         .map(vm -> problem(connection, vm)));
     }

@@ -62,7 +62,8 @@ final class Rem33ReconnectAfterRecovery extends BuiltInRule {
         Set<String> nodes = new HashSet<>();
         for (Resource resource : facts.resources().topLevel().toList()) {
             boolean isMovable = (resource instanceof Group || resource instanceof Primitive)
-                    && facts.resources().primitives(resource).noneMatch(each -> each.isFenceDevice() || each.isRemoteConnection());
+                    && facts.resources().primitives(resource)
+                            .noneMatch(each -> facts.isFenceDevice(each) || facts.isRemoteConnection(each));
             List<Node> places = isMovable ? facts.colocations().places(resource, facts.locations()) : List.of();
             if (places.size() > 1) {
                 places.forEach(node -> nodes.add(node.name()));

@@ -31,7 +31,7 @@ final class Rem28LiveMigration extends BuiltInRule {
     public Stream<Problem> check(Facts facts) {
         return !facts.topology().intentions().liveMigration() ? restarted(facts) : facts.topology().all(Primitive.class)
                 .flatMap(primitive -> facts.topology().find(primitive.machine(), VirtualMachine.class)
-                        .filter(_ -> !primitive.isRemoteConnection()).stream()
+                        .filter(_ -> !facts.isRemoteConnection(primitive)).stream()
                         .flatMap(vm -> problem(facts, primitive, vm).stream()));
     }
 

@@ -24,7 +24,7 @@ final class Rem04RemoteNameIsFree extends BuiltInRule {
     @Override
     public Stream<Problem> check(Facts facts) {
         Map<String, List<Resource>> others = facts.topology().all(Resource.class)
-                .filter(resource -> !(resource instanceof Primitive primitive && primitive.isRemoteConnection()))
+                .filter(resource -> !(resource instanceof Primitive primitive && facts.isRemoteConnection(primitive)))
                 .collect(Collectors.groupingBy(Resource::name));
         return facts.nodes().of(Node.Kind.REMOTE)
                 .filter(remote -> facts.nodes().clusterNodes().stream().anyMatch(node -> node.name().equalsIgnoreCase(remote.name()))

@@ -16,7 +16,7 @@ final class Rem13OpaqueVmOnRemotes extends BuiltInRule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        return facts.topology().all(Primitive.class).filter(vm -> vm.guestNode().isEmpty() && !vm.isRemoteConnection()
+        return facts.topology().all(Primitive.class).filter(vm -> vm.guestNode().isEmpty() && !facts.isRemoteConnection(vm)
                         && facts.topology().find(vm.machine(), VirtualMachine.class).isPresent())
                 .flatMap(vm -> facts.locations().preferred(vm).stream()
                         .filter(node -> node.kind() == Node.Kind.GUEST && facts.locations().allows(vm, node))

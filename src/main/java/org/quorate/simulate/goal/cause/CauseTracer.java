@@ -168,7 +168,7 @@ final class CauseTracer {
 
     private boolean movesBack(Fate fate) {
         boolean isInternal = facts.resources().find(owner(fate)).orElse(null) instanceof Primitive each
-                && (each.isFenceDevice() || each.isRemoteConnection());
+                && (facts.isFenceDevice(each) || facts.isRemoteConnection(each));
         return !isInternal && (fate.turn() == Turn.MOVED || fate.isPromotedAnew());
     }
 
@@ -208,7 +208,7 @@ final class CauseTracer {
         if (outcome.partitions().stream().noneMatch(PartitionOutcome::acts)) {
             return cluster.withoutQuorum(Optional.of(user));
         }
-        boolean isConnection = origin instanceof Primitive primitive && primitive.isRemoteConnection();
+        boolean isConnection = origin instanceof Primitive primitive && facts.isRemoteConnection(primitive);
         return switch (reason) {
             case FateReason.MayStillRun _, FateReason.StartsWait _ when cluster.unfenced().isPresent() -> withoutFencing(user);
             case FateReason.Unplaced(Reason why) when (why == Reason.FENCING || why == Reason.UNFENCED) && cluster.unfenced().isPresent() ->

@@ -148,7 +148,8 @@ record FailureScope(Set<Node> nodes, Set<String> resources, List<Statement> stat
         }
 
         private boolean isFenceDevice(String instance) {
-            return facts.resources().find(Assignment.resource(instance)).orElse(null) instanceof Primitive each && each.isFenceDevice();
+            return facts.resources().find(Assignment.resource(instance)).orElse(null) instanceof Primitive each
+                    && facts.isFenceDevice(each);
         }
 
         private void add(String form, String... names) {

@@ -171,6 +171,6 @@ final class RestingPlaces {
 
     private long running(StableState state) {
         return state.condition().placement().keySet().stream().map(Assignment::resource)
-                .filter(name -> facts.resources().find(name).orElse(null) instanceof Primitive each && !each.isFenceDevice()).count();
+                .filter(name -> facts.resources().find(name).orElse(null) instanceof Primitive each && !facts.isFenceDevice(each)).count();
     }
 }

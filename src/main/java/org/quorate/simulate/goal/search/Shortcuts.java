@@ -194,7 +194,8 @@ final class Shortcuts {
         condition.placement().forEach((instance, node) -> {
             String resource = Assignment.resource(instance);
             boolean isInternal = facts.resources().find(resource).orElse(null) instanceof Primitive primitive
-                    && (primitive.isFenceDevice() || primitive.isRemoteConnection()) && context.couplings().of(resource).size() == 1;
+                    && (facts.isFenceDevice(primitive) || facts.isRemoteConnection(primitive))
+                    && context.couplings().of(resource).size() == 1;
             if (!isInternal) {
                 statements.add(Statement.ofInstance(condition.running(), instance, node));
             }

@@ -258,6 +258,6 @@ public final class StepGoals {
 
     private boolean isVm(String name) {
         return whatIf.facts().resources().find(name).orElse(null) instanceof Primitive vm && vm.machine().isPresent()
-                && !vm.isRemoteConnection();
+                && !whatIf.facts().isRemoteConnection(vm);
     }
 }

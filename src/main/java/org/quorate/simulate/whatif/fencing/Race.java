@@ -81,7 +81,7 @@ public final class Race {
         for (String instance : before.placement().keySet()) {
             boolean isExclusive = problem.cloneOf(instance).isEmpty() || problem.isPromotable(instance);
             boolean isInternal = problem.isConnection(instance)
-                    || facts.topology().named(Primitive.class, Assignment.resource(instance)).filter(Primitive::isFenceDevice).isPresent();
+                    || facts.topology().named(Primitive.class, Assignment.resource(instance)).filter(facts::isFenceDevice).isPresent();
             if (!isInternal && (isUnprotected || isExclusive && !problem.requiresFencing(instance))) {
                 twice.add(problem.configured(instance));
             }

@@ -154,7 +154,7 @@ public final class Services {
     }
 
     private static Kind kind(Facts facts, Primitive primitive) {
-        if (primitive.isFenceDevice() || primitive.isRemoteConnection()) {
+        if (facts.isFenceDevice(primitive) || facts.isRemoteConnection(primitive)) {
             return Kind.INTERNAL;
         }
         if (primitive.guestNode().isPresent()) {

@@ -102,7 +102,7 @@ public final class FailedOperations {
     /// that of the monitor that detects a cut path, or else of its first one, in ms; empty: nobody notices
     private static Optional<Long> interval(Facts facts, PathEffects paths, String instance) {
         return facts.resources().find(Assignment.resource(instance)).filter(Primitive.class::isInstance).map(Primitive.class::cast)
-                .filter(primitive -> !primitive.isRemoteConnection())
+                .filter(primitive -> !facts.isRemoteConnection(primitive))
                 .flatMap(primitive -> Optional.ofNullable(paths.failedMonitors().get(instance))
                         .or(() -> Actions.monitors(primitive).findFirst()))
                 .flatMap(monitor -> Durations.millis(monitor.interval()));

@@ -40,8 +40,9 @@ final class Unwatched {
         this.facts = facts;
         Cluster cluster = facts.topology().cluster();
         List<Primitive> known = cluster.unknown().contains(ClusterPart.OPERATIONS) ? List.of()
-                : facts.topology().all(Primitive.class).filter(primitive -> !primitive.isFenceDevice() && primitive.guestNode().isEmpty())
-                        .filter(primitive -> !primitive.isRemoteConnection() || cluster.validateWith().isPresent()).toList();
+                : facts.topology().all(Primitive.class)
+                        .filter(primitive -> !facts.isFenceDevice(primitive) && primitive.guestNode().isEmpty())
+                        .filter(primitive -> !facts.isRemoteConnection(primitive) || cluster.validateWith().isPresent()).toList();
         names = new HashSet<>(without(known.stream(), monitor -> !Actions.isOfPromoted(monitor)));
         facts.topology().all(Primitive.class).filter(each -> facts.actions().ignoresLostConnection(each).isPresent())
                 .forEach(connection -> names.add(connection.name()));

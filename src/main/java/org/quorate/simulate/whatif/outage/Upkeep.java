@@ -33,7 +33,7 @@ public final class Upkeep {
         this.facts = facts;
         machines = facts.topology().all(Primitive.class).filter(primitive -> primitive.machine().isPresent()).toList();
         unwatched = new Unwatched(facts);
-        vms = machines.stream().filter(primitive -> !primitive.isRemoteConnection()).toList();
+        vms = machines.stream().filter(primitive -> !facts.isRemoteConnection(primitive)).toList();
         downMachines = new FailureIndex<>(FaultTree.of(facts), machines, (each, outage) -> !outage.works(each.machine().orElseThrow()));
         downRemotes = new FailureIndex<>(FaultTree.of(facts), facts.nodes().of(Node.Kind.REMOTE).toList(),
                 (node, outage) -> !outage.works(node));

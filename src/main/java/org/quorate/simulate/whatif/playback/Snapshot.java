@@ -333,7 +333,9 @@ public final class Snapshot {
 
     /// when it is noticed that a resource has failed where it ran
     private Optional<TimelineStep> failure(String resource) {
-        return facts.resources().find(resource).filter(found -> !(found instanceof Primitive primitive && primitive.isRemoteConnection())).map(Resource::id).flatMap(id -> steps(Kind.DETECTION).filter(step -> step.elements().contains(id)).findFirst());
+        return facts.resources().find(resource)
+                .filter(found -> !(found instanceof Primitive primitive && facts.isRemoteConnection(primitive))).map(Resource::id)
+                .flatMap(id -> steps(Kind.DETECTION).filter(step -> step.elements().contains(id)).findFirst());
     }
 
     /// those of the timeline that are about an instance itself

@@ -255,7 +255,7 @@ public final class ReachStage {
         if (before.maintenance().contains(node.name())) {
             return false;
         }
-        if (primitive.isRemoteConnection()) {
+        if (facts.isRemoteConnection(primitive)) {
             lostRemotes.add(user.name());
             if (Reconnection.of(facts, user.name()).filter(each -> each.firstWait().isEmpty()).isPresent()) {
                 stranded.add(user.name());
@@ -284,7 +284,7 @@ public final class ReachStage {
     private void strand(User user, Obstacle obstacle) {
         stranded.add(user.name());
         explain(user.primitive(), obstacle);
-        if (user.primitive().isRemoteConnection()) {
+        if (facts.isRemoteConnection(user.primitive())) {
             lostRemotes.add(user.name());
         }
     }

@@ -82,6 +82,6 @@ final class ResourceNeeds {
 
     private Stream<Primitive> primitives(String resource) {
         return facts.resources().find(resource).stream().flatMap(facts.resources()::primitives)
-                .filter(each -> !each.isFenceDevice() && !each.isRemoteConnection());
+                .filter(each -> !facts.isFenceDevice(each) && !facts.isRemoteConnection(each));
     }
 }

@@ -48,7 +48,7 @@ final class LossSteps {
     /// @param fates those of the course that are known by then
     Phase at(When known, Course course, List<Fate> fates) {
         Map<Loss, List<Fate>> alike = changing(facts, course, fates).filter(fate -> fate.to().isEmpty())
-                .filter(fate -> primitive(facts, fate).filter(Primitive::isRemoteConnection).isEmpty())
+                .filter(fate -> primitive(facts, fate).filter(facts::isRemoteConnection).isEmpty())
                 .collect(Collectors.groupingBy(fate -> loss(fate, course), LinkedHashMap::new, Collectors.toList()));
         return new Phase(alike.entrySet().stream().map(entry -> {
             List<String> names = entry.getValue().stream().map(Fate::label).distinct().toList();
@@ -82,7 +82,8 @@ final class LossSteps {
     /// those that change; of fence devices, which may run anywhere, only those that are lost while others go on
     static Stream<Fate> changing(Facts facts, Course course, List<Fate> fates) {
         return fates.stream().filter(fate -> fate.turn() != Turn.KEPT && fate.turn() != Turn.IDLE && fate.turn() != Turn.ENDED)
-                .filter(fate -> primitive(facts, fate).filter(Primitive::isFenceDevice).isEmpty() || fate.to().isEmpty() && course.plan().isQuorate());
+                .filter(fate -> primitive(facts, fate).filter(facts::isFenceDevice).isEmpty() || fate.to().isEmpty()
+                        && course.plan().isQuorate());
     }
 
     private static Optional<Primitive> primitive(Facts facts, Fate fate) {

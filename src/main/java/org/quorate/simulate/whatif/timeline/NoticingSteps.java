@@ -136,7 +136,7 @@ final class NoticingSteps {
         }
         List<Primitive> failed = Stream.concat(situation.failing().stream(), situation.banned().stream()).distinct().filter(instance -> !told.contains(instance)).filter(course.before().placement()::containsKey).sorted()
                 .flatMap(instance -> course.primitive(facts, instance).stream())
-                .filter(primitive -> !primitive.isFenceDevice() && !primitive.isRemoteConnection()).distinct().toList();
+                .filter(primitive -> !facts.isFenceDevice(primitive) && !facts.isRemoteConnection(primitive)).distinct().toList();
         if (failed.isEmpty()) {
             return Optional.empty();
         }

@@ -60,7 +60,8 @@ final class ReconnectionWaits {
 
     /// Returns when an action can begin that would otherwise begin at a time.
     When earliest(RecoveryAction action, When otherwise) {
-        Reconnection reconnection = action.primitive().isRemoteConnection() ? Reconnection.of(facts, action.name()).orElse(null) : null;
+        Reconnection reconnection = facts.isRemoteConnection(action.primitive())
+                ? Reconnection.of(facts, action.name()).orElse(null) : null;
         if (reconnection == null) {
             return afterRecheck(action, otherwise);
         }

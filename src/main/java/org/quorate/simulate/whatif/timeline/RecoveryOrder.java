@@ -236,7 +236,7 @@ final class RecoveryOrder {
                 link(List.of(bringer), actions, (_, then) -> then.awaits() == Awaits.FENCING || then.awaits() == Awaits.REMOTE_FENCING);
             } else if (bringer.deed() == Deed.STOP) {
                 link(inside, List.of(bringer), (first, _) -> first.deed() == Deed.STOP);
-            } else if (bringer.deed() == Deed.BOOT || bringer.primitive().isRemoteConnection()) {
+            } else if (bringer.deed() == Deed.BOOT || facts.isRemoteConnection(bringer.primitive())) {
                 boolean hasLostHolder = bringer.deed() == Deed.START && bringer.fate().from().filter(course::isAlive).isEmpty();
                 link(List.of(bringer), inside, (_, then) -> !then.deed().isEnd() || hasLostHolder && !then.isImplied());
                 link(List.of(bringer), arriving.getOrDefault(bringer.name(), List.of()), (_, _) -> true);

@@ -88,16 +88,17 @@ final class RecoverySteps {
         if (OperationTimes.isMachine(facts, primitive)) {
             return primitive.guestNode().isPresent() ? Subject.GUESTS : Subject.MACHINES;
         }
-        return primitive.isRemoteConnection() ? Subject.REMOTE_NODES : Subject.SERVICES;
+        return facts.isRemoteConnection(primitive) ? Subject.REMOTE_NODES : Subject.SERVICES;
     }
 
     /// what happens to an instance, in its order
     private Stream<RecoveryAction> actions(Primitive primitive, Fate fate, Course course, List<String> fenced) {
         boolean starts = fate.turn() == Turn.MOVED || fate.turn() == Turn.RESTARTED || fate.turn() == Turn.STARTED;
-        if (primitive.isRemoteConnection() && starts && fate.from().isPresent() && course.plan().situation().gone().contains(fate.instance())) {
+        if (facts.isRemoteConnection(primitive) && starts && fate.from().isPresent()
+                && course.plan().situation().gone().contains(fate.instance())) {
             return Stream.of(new RecoveryAction(Deed.BOOT, primitive, fate, Awaits.FENCING, OperationTimes.of(facts, primitive, "boot"), 60 * SECOND));
         }
-        if (primitive.isRemoteConnection()) {
+        if (facts.isRemoteConnection(primitive)) {
             return starts || fate.turn() == Turn.MIGRATED ? Stream.of(new RecoveryAction(Deed.START, primitive, fate, startAwaits(fate, course, fenced), OperationTimes.of(facts, primitive, "start"), 60 * SECOND)) : Stream.empty();
         }
         List<RecoveryAction> actions = new ArrayList<>();
@@ -115,7 +116,7 @@ final class RecoverySteps {
                 && (fate.from().filter(node -> !course.isAlive(node)).isPresent() || course.isStoppedToFence(fate.instance()))) {
             actions.add(stop(primitive, fate, course));
         }
-        if (starts && !primitive.isFenceDevice()) {
+        if (starts && !facts.isFenceDevice(primitive)) {
             if (fate.turn() != Turn.STARTED && fate.from().isPresent()) {
                 actions.add(stop(primitive, fate, course));
             }
@@ -184,7 +185,8 @@ final class RecoverySteps {
             case PROMOTE -> Kind.SERVICES;
         };
         long delay = order.startDelay(one);
-        return new TimelineStep(one.primitive().isRemoteConnection() ? Kind.CONNECTION : kind, lane, Ending.DONE, begin.typical(), end.typical(),
+        return new TimelineStep(facts.isRemoteConnection(one.primitive())
+                ? Kind.CONNECTION : kind, lane, Ending.DONE, begin.typical(), end.typical(),
                 end.bound(), all.stream().map(each -> each.primitive().id()).distinct().toList(), () -> withChange(words(lane, all, delay), lane, all, order),
                 all.stream().anyMatch(order::awaitsUnmeasuredDatabase), all.stream().map(RecoveryAction::action).toList());
     }
@@ -195,7 +197,7 @@ final class RecoverySteps {
 
     /// The connection to a remote node is no move: the node stays where it is.
     private static Words withChange(Words words, Lane lane, List<RecoveryAction> all, RecoveryOrder order) {
-        return all.getFirst().primitive().isRemoteConnection() ? words : switch (all.getFirst().deed()) {
+        return all.getFirst().primitive().agent().isRemoteAgent() ? words : switch (all.getFirst().deed()) {
             case START -> words.withChange(StepChange.ofStarts(all, lane.subject() == Subject.SERVICES ? "resource" : "VM"));
             case MIGRATE -> words.withChange(StepChange.ofMigrations(all));
             case PROMOTE -> words.withChange(StepChange.ofPromotions(all, order.actions(), words.text()));
@@ -214,7 +216,7 @@ final class RecoverySteps {
         String typically = (delay > 0 ? "start-delay %s, then ".formatted(Durations.seconds(delay)) : "")
                 + "typically " + Durations.seconds(one.typical()) + parameter(one);
         String worst = Durations.seconds(limit(all));
-        if (one.primitive().isRemoteConnection() && one.deed() != Deed.BOOT) {
+        if (facts.isRemoteConnection(one.primitive()) && one.deed() != Deed.BOOT) {
             return new Words("connect from " + targets, "%s.".formatted(Prose.places(places, "is connected from", "are connected from")),
                     typically + ", after any fencing of remote and guest nodes; %s at worst".formatted(worst));
         }

@@ -143,6 +143,6 @@ final class Runs {
     }
 
     private boolean isConnection(Fate fate) {
-        return facts.resources().find(fate.resource()).orElse(null) instanceof Primitive primitive && primitive.isRemoteConnection();
+        return facts.resources().find(fate.resource()).orElse(null) instanceof Primitive primitive && facts.isRemoteConnection(primitive);
     }
 }

@@ -15,6 +15,7 @@ import org.quorate.model.Components;
 /// Edits a record by its form: a change of a field makes a copy of the record.
 public final class RecordEditor<R extends Record> implements WideEditor<R> {
 
+    private final FormContext context;
     private final Changes<R> changes;
     private final VBox node = new VBox();
     private final List<Bound<?>> bound = new ArrayList<>();
@@ -33,14 +34,15 @@ public final class RecordEditor<R extends Record> implements WideEditor<R> {
         }
     }
 
-    private RecordEditor(Changes<R> changes) {
+    private RecordEditor(FormContext context, Changes<R> changes) {
+        this.context = context;
         this.changes = changes;
         node.getStyleClass().add("form");
     }
 
     public static <R extends Record> EditorType<R> of(Form<R> form) {
         return (context, changes) -> {
-            RecordEditor<R> editor = new RecordEditor<>(changes);
+            RecordEditor<R> editor = new RecordEditor<>(context, changes);
             form.sections().forEach(section -> editor.add(section, context));
             return editor;
         };
@@ -49,7 +51,7 @@ public final class RecordEditor<R extends Record> implements WideEditor<R> {
     /// The same, but sections start folded while they are empty.
     public static <R extends Record> EditorType<R> foldingEmpty(Form<R> form) {
         return (context, changes) -> {
-            RecordEditor<R> editor = new RecordEditor<>(changes);
+            RecordEditor<R> editor = new RecordEditor<>(context, changes);
             form.sections().forEach(section -> editor.add(section, context));
             for (Part part : editor.parts) {
                 if (part.section().kind() == Form.Kind.OTHER && part.region() instanceof FoldingSection folding && !folding.isFolded()) {
@@ -63,7 +65,7 @@ public final class RecordEditor<R extends Record> implements WideEditor<R> {
 
     /// In a list: the fields marked for it side by side, the others in a form of their own.
     static <R extends Record> RecordEditor<R> row(Form<R> form, FormContext context, Changes<R> changes) {
-        RecordEditor<R> editor = new RecordEditor<>(changes);
+        RecordEditor<R> editor = new RecordEditor<>(context, changes);
         boolean captioned = needsCaptions(form.fields().filter(Field::inRow).map(Field::component).toList());
         HBox row = captioned && form.fields().allMatch(Field::inRow) ? new TableLine() : new HBox();
         row.getStyleClass().add("record-row");
@@ -98,7 +100,7 @@ public final class RecordEditor<R extends Record> implements WideEditor<R> {
     }
 
     static <R extends Record> RecordEditor<R> details(Form<R> form, FormContext context, Changes<R> changes) {
-        RecordEditor<R> editor = new RecordEditor<>(changes);
+        RecordEditor<R> editor = new RecordEditor<>(context, changes);
         Predicate<Field> detail = field -> !field.inRow();
         editor.add(new Form.Section(Form.Kind.OTHER, "", form.fields().filter(detail).toList()), context);
         return editor;
@@ -111,7 +113,7 @@ public final class RecordEditor<R extends Record> implements WideEditor<R> {
 
     @Override
     public void showAll(List<R> values) {
-        List<Bound<?>> hidden = parts.stream().filter(part -> !values.stream().allMatch(part.section().applies()))
+        List<Bound<?>> hidden = parts.stream().filter(part -> !applies(part, values))
                 .flatMap(part -> part.fields().stream()).toList();
         bound.stream().filter(each -> !hidden.contains(each)).forEach(each -> each.show(values));
         if (!parts.isEmpty()) {
@@ -135,6 +137,10 @@ public final class RecordEditor<R extends Record> implements WideEditor<R> {
         node.getChildren().setAll(parts.stream().map(Part::region).toList());
     }
 
+    private boolean applies(Part part, List<R> records) {
+        return records.stream().map(context::withInheritedAgent).allMatch(part.section().applies());
+    }
+
     /// Leaves out sections that say nothing of these records.
     private void showParts(List<R> records) {
         for (Part part : parts) {
@@ -147,7 +153,7 @@ public final class RecordEditor<R extends Record> implements WideEditor<R> {
                 }
             }
         }
-        List<Region> shown = parts.stream().filter(part -> records.stream().allMatch(part.section().applies())).map(Part::region).toList();
+        List<Region> shown = parts.stream().filter(part -> applies(part, records)).map(Part::region).toList();
         if (!node.getChildren().equals(shown)) {
             // A section that stays is not added again, because its field would lose the focus.
             node.getChildren().retainAll(shown);

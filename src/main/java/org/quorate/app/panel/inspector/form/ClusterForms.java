@@ -157,7 +157,7 @@ final class ClusterForms {
     }
 
     private static boolean isFenceDevice(Record record) {
-        return record instanceof Primitive primitive && primitive.isFenceDevice();
+        return record instanceof Primitive primitive && primitive.agent().isFenceAgent();
     }
 
     /// `ip=10.0.9.11`, one a line, without passwords

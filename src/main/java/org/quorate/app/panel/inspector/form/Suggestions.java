@@ -37,7 +37,8 @@ final class Suggestions {
 
     /// What a group can hold.
     static List<String> primitives(Topology topology) {
-        return topology.all(Primitive.class).filter(primitive -> !primitive.isFenceDevice()).map(Primitive::name).distinct().toList();
+        return topology.all(Primitive.class).filter(primitive -> !topology.isFenceDevice(primitive)).map(Primitive::name).distinct()
+                .toList();
     }
 
     /// What a clone can hold.

@@ -39,7 +39,7 @@ public final class KnownOptions {
             default -> Optional.empty();
         };
         List<Parameter> all = new ArrayList<>(agent.flatMap(catalogue::find).map(AgentMetadata::parameters).orElse(List.of()));
-        if (owner instanceof Primitive primitive && primitive.isFenceDevice()) {
+        if (owner instanceof Primitive primitive && primitive.agent().isFenceAgent()) {
             all.removeIf(parameter -> NOT_SET_BY_HAND.contains(parameter.name()));
             all.addAll(OptionCatalogue.FENCE_DEVICE.all());
             all.replaceAll(parameter -> isNeeded(primitive, parameter.name()) ? parameter.asRequired() : parameter);
@@ -67,7 +67,8 @@ public final class KnownOptions {
     }
 
     public static List<Parameter> meta(Record owner, AgentCatalogue catalogue) {
-        return owner instanceof Primitive primitive && primitive.isFenceDevice() ? OptionCatalogue.FENCE_META.all() : OptionCatalogue.PRIMITIVE_META.all();
+        return owner instanceof Primitive primitive && primitive.agent().isFenceAgent()
+                ? OptionCatalogue.FENCE_META.all() : OptionCatalogue.PRIMITIVE_META.all();
     }
 
     public static List<Parameter> ofCluster(Record owner, AgentCatalogue catalogue) {

@@ -99,7 +99,7 @@ public final class KnownParameters implements WideEditor<List<NvSet>> {
 
     @Override
     public void about(List<? extends Record> records) {
-        owners = records;
+        owners = records.stream().map(context::withInheritedAgent).toList();
     }
 
     @Override
@@ -137,7 +137,8 @@ public final class KnownParameters implements WideEditor<List<NvSet>> {
     private void rebuild(List<Parameter> shown) {
         Map<Parameter, Editor<Optional<Value>>> kept = new LinkedHashMap<>(editors);
         editors.clear();
-        boolean divided = headed && !owners.isEmpty() && owners.getFirst() instanceof Primitive primitive && primitive.isFenceDevice();
+        boolean divided = headed && !owners.isEmpty() && owners.getFirst() instanceof Primitive primitive
+                && primitive.agent().isFenceAgent();
         List<Region> sections = new ArrayList<>();
         for (Section section : divided ? EnumSet.range(Section.TARGETS, Section.BEHAVIOUR) : EnumSet.of(Section.PLAIN)) {
             List<Parameter> here = shown.stream().filter(each -> !divided || Section.ofFenceParameter(each.name()) == section).toList();

@@ -82,7 +82,7 @@ final class NeededFlows {
     }
 
     private Stream<Flow> ofPrimitive(Primitive resource) {
-        if (resource.isFenceDevice()) {
+        if (facts.isFenceDevice(resource)) {
             return facts.fencing().device(resource.name()).stream().flatMap(this::ofDevice);
         }
         List<Node> nodes = nodes(resource);

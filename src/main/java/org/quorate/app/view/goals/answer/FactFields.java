@@ -91,11 +91,11 @@ record FactFields(Forms forms, Topology topology, Facts facts) {
         return isOwn ? object : machine.flatMap(topology::find).orElse(object);
     }
 
-    private static Optional<FieldPath> path(Question question, Element object) {
+    private Optional<FieldPath> path(Question question, Element object) {
         if (object instanceof ClusterNode && question.fact() == MissingFact.ADDRESS) {
             return Optional.of(FieldPath.of("addresses"));
         }
-        boolean isNode = object instanceof ClusterNode || (object instanceof Primitive resource && resource.isRemoteConnection());
+        boolean isNode = object instanceof ClusterNode || (object instanceof Primitive resource && topology.isRemoteConnection(resource));
         if (isNode && question.fact() != MissingFact.TIMES && question.fact() != MissingFact.CAPACITY) {
             return Optional.of(FieldPath.of("machine"));
         }
@@ -160,13 +160,13 @@ record FactFields(Forms forms, Topology topology, Facts facts) {
                 : FieldPath.of("ports", part.number(), "through");
     }
 
-    private static FieldPath ports(Part part, Element object) {
+    private FieldPath ports(Part part, Element object) {
         return switch (object) {
             case Host host when part.aspect() == Part.Aspect.CONTROLLER ->
                     host.controller().isPresent() ? FieldPath.of("controller", "port") : FieldPath.of("controller");
             case Pdu _ -> FieldPath.of("port");
             case QuorumDevice _ -> FieldPath.of("place");
-            case Primitive resource -> FieldPath.of(resource.isFenceDevice() ? "wiring" : "instanceAttributes");
+            case Primitive resource -> FieldPath.of(topology.isFenceDevice(resource) ? "wiring" : "instanceAttributes");
             default -> FieldPath.of("ports");
         };
     }
@@ -201,24 +201,25 @@ record FactFields(Forms forms, Topology topology, Facts facts) {
     /// Returns the device paths that are on no volume. Those of a fence device are the SBD disks.
     private Stream<String> devices(Primitive resource) {
         Stream<String> devices =
-                resource.isFenceDevice() ? facts.sbd().disks().value().orElse(List.of()).stream() : StorageUse.of(facts).devices(resource);
+                topology.isFenceDevice(resource)
+                        ? facts.sbd().disks().value().orElse(List.of()).stream() : StorageUse.of(facts).devices(resource);
         List<SharedStorage.Lun> volumes = topology.all(SharedStorage.class).flatMap(storage -> storage.luns().stream()).toList();
         return devices.distinct().filter(device -> volumes.stream().noneMatch(volume -> volume.holds(device)));
     }
 
     /// A resource is linked to a storage by a volume that has its device path.
-    private static FactField volume(Question question, Primitive resource, String device) {
+    private FactField volume(Question question, Primitive resource, String device) {
         return storage(question, "%s (%s)".formatted(resource.name(), device), resource,
                 (design, storage) -> VolumeUse.withPath(storage, Optional.empty(), device).apply(design));
     }
 
     /// The disks of all resources are one question. SBD disks, and the disks of VMs that the cluster does not manage, are two more.
-    private static FactField storage(Question question, String name, Element object, BiFunction<Design, SharedStorage, Design> link) {
+    private FactField storage(Question question, String name, Element object, BiFunction<Design, SharedStorage, Design> link) {
         Field field = Field.of("storage", "Storage", Controls.reference("unknown", SharedStorage.class));
         Function<Object, Edit> edit = value -> Edit.of("",
                 design -> design.topology().find(((Optional<?>) value).map(ElementId.class::cast), SharedStorage.class)
                         .map(storage -> link.apply(design, storage)).orElse(design));
-        boolean isSbd = object instanceof Primitive resource && resource.isFenceDevice();
+        boolean isSbd = object instanceof Primitive resource && topology.isFenceDevice(resource);
         boolean isUnmanaged = object instanceof VirtualMachine && question.part().element().equals(object.id());
         String component = object instanceof VirtualMachine ? "storage" : isSbd ? "instanceAttributes" : "storage-volume";
         return new FactField(question, name, object, component, field, Optional.empty(), edit,
