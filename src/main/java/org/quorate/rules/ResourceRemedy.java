@@ -89,7 +89,7 @@ public final class ResourceRemedy {
         return nodes.stream().map(node -> locate(label, resource, node, new Score("0"))).reduce(Edit::then).orElseThrow();
     }
 
-    private static Edit locate(String label, String resource, String node, Score score) {
+    public static Edit locate(String label, String resource, String node, Score score) {
         return add(label, resource, ConstraintNames.location(resource, node), new LocationConstraint.OnNode(node, score));
     }
 

@@ -57,6 +57,11 @@ class TwoRoomsFindingsTest {
         return findings(design, rule).getFirst().fixes().getFirst().edit().apply(design);
     }
 
+    private static Design withoutHomes(Design design) {
+        return Edit.remove("", design.topology().all(LocationConstraint.class)
+                .filter(each -> each.name().matches("location-vm-guest[3-6]-node.*")).map(LocationConstraint::id).toList()).apply(design);
+    }
+
     private static Design without(Design design, String constraint) {
         return Remedy.remove(design.topology().named(Constraint.class, constraint).orElseThrow()).apply(design);
     }
@@ -146,12 +151,8 @@ class TwoRoomsFindingsTest {
     @Test
     void theFixForFourGuestsOnThreeHostsBringsNoWarning() throws IOException {
         Design preferring = read("rooms-final");
-        Design free = Edit.remove("", preferring.topology().all(LocationConstraint.class)
-                .filter(each -> each.name().matches("location-vm-guest[3-6]-node.*")).map(LocationConstraint::id).toList())
-                .apply(preferring);
-        for (Design design : List.of(preferring, free)) {
-            Design apart = fixed(design, "DOM-05");
-            assertThat(findings(apart, "DOM-0[56]|RES-22")).isEmpty();
+        for (Design spread : List.of(preferring, fixed(withoutHomes(preferring), "DOM-05"))) {
+            assertThat(findings(spread, "DOM-0[56]|RES-22")).isEmpty();
         }
     }
 
@@ -180,7 +181,7 @@ class TwoRoomsFindingsTest {
 
     @Test
     void theSavedAcceptancesAreOneRowThatReopensAsAWhole() throws IOException {
-        Design design = saved("rooms-final");
+        Design design = withoutHomes(saved("rooms-final"));
         CheckResult result = CHECKER.check(design);
         assertThat(result.findings()).filteredOn(each -> each.severity() != Severity.INFO).extracting(Finding::rule)
                 .containsExactlyInAnyOrder("FEN-55", "RES-23", "RES-24", "RES-65", "REM-33");

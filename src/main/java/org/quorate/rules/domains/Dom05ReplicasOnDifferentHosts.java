@@ -1,7 +1,6 @@
 package org.quorate.rules.domains;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -31,12 +30,27 @@ final class Dom05ReplicasOnDifferentHosts extends BuiltInRule {
     @Override
     public Stream<Problem> check(Facts facts) {
         Lazy<List<Set<Node>>> survivors = new Lazy<>(() -> survivors(facts));
-        Map<String, List<Replicas>> services = Replicas.byService(facts);
         RackSpread spread = RackSpread.of(facts);
-        return Problem.byCause(services.values().stream().flatMap(List::stream).filter(replicas -> !replicas.areInDifferentPlaces(facts))
-                .filter(replicas -> mayMeet(facts, replicas.first(), replicas.second())).toList(), Replicas::service,
-                pairs -> problem(spread, services.getOrDefault(pairs.getFirst().service(), pairs), pairs, Replicas.machines(pairs).stream().allMatch(machine -> hasRoom(facts, machine,
-                        pairs.stream().filter(pair -> pair.machines().contains(machine)).count(), survivors.get()))));
+        return Replicas.byService(facts).values().stream().flatMap(service -> problems(facts, service, spread, survivors));
+    }
+
+    private static Stream<Problem> problems(Facts facts, List<Replicas> service, RackSpread spread, Lazy<List<Set<Node>>> survivors) {
+        List<Replicas> meeting = service.stream().filter(replicas -> !replicas.areInDifferentPlaces(facts))
+                .filter(replicas -> mayMeet(facts, replicas.first(), replicas.second())).toList();
+        HomeHosts homes = new HomeHosts(facts, service);
+        if (meeting.isEmpty() || homes.areEven()) {
+            return Stream.empty();
+        }
+        if (homes.outnumber(homes.hosts().size())) {
+            List<String> names = homes.machines().stream().map(Primitive::name).toList();
+            Optional<Edit> even = homes.spreading("Spread %s evenly over the hosts".formatted(Names.listed(names, NAMED)), spread::rack);
+            return Problem.byCause(meeting, Replicas::service, pairs -> even.map(problem(pairs)::fix).orElseGet(() -> problem(pairs)));
+        }
+        return Problem.byCause(meeting, Replicas::service, pairs -> {
+            boolean mandatory = Replicas.machines(pairs).stream().allMatch(machine -> hasRoom(facts, machine,
+                    pairs.stream().filter(pair -> pair.machines().contains(machine)).count(), survivors.get()));
+            return problem(pairs).fix(separation(spread, homes, pairs, mandatory));
+        });
     }
 
     /// The cluster nodes that go on after each single failure.
@@ -65,20 +79,26 @@ final class Dom05ReplicasOnDifferentHosts extends BuiltInRule {
                 .anyMatch(hosts::contains);
     }
 
-    private static Problem problem(RackSpread spread, List<Replicas> service, List<Replicas> pairs, boolean mandatory) {
-        List<Primitive> machines = Replicas.machines(pairs);
-        List<String> names = machines.stream().map(Primitive::name).toList();
+    private static Edit separation(RackSpread spread, HomeHosts homes, List<Replicas> pairs, boolean mandatory) {
+        List<String> names = Replicas.machines(pairs).stream().map(Primitive::name).toList();
         String label = "Keep %s apart%s".formatted(Names.listed(pairs.size() == 1 ? names.reversed() : names, NAMED),
                 mandatory ? "" : " while there are enough hosts");
         Edit onHosts = pairs.stream().map(pair -> ResourceRemedy.colocate(label, pair.second().name(), pair.first().name(),
                 mandatory ? Score.MINUS_INFINITY : RackSpread.RATHER_NOT)).reduce(Edit::then).orElseThrow();
         // DOM-06 would report these pairs next
-        Optional<Edit> inRacks = Optional.of(pairs.stream().filter(pair -> spread.meeting(pair, service).isPresent()).toList())
-                .filter(meeting -> !meeting.isEmpty()).flatMap(meeting -> spread.spreading("Prefer different racks", meeting));
+        List<Replicas> meeting = pairs.stream().filter(pair -> spread.meeting(pair).isPresent()).toList();
+        if (meeting.isEmpty() || spread.isSpread(homes)) {
+            return onHosts;
+        }
+        return spread.spreading("Prefer different racks", meeting, homes).map(onHosts::and).orElse(onHosts);
+    }
+
+    private static Problem problem(List<Replicas> pairs) {
+        List<Primitive> machines = Replicas.machines(pairs);
+        List<String> names = machines.stream().map(Primitive::name).toList();
         return Problem.of("Virtual machines %s run %s, but can be placed on the same host."
                 .formatted(Names.listed(names, NAMED), pairs.getFirst().service()),
                 machines.stream().map(Primitive::id).toList())
-                .because("The failure of that host would stop several replicas at once.")
-                .fix(inRacks.map(onHosts::and).orElse(onHosts));
+                .because("The failure of that host would stop several replicas at once.");
     }
 }

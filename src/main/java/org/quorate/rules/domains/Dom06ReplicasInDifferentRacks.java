@@ -27,16 +27,25 @@ final class Dom06ReplicasInDifferentRacks extends BuiltInRule {
     @Override
     public Stream<Problem> check(Facts facts) {
         RackSpread spread = RackSpread.of(facts);
-        return Problem.byCause(Replicas.byService(facts).values().stream().flatMap(service -> service.stream()
-                .filter(replicas -> facts.colocations().apart(replicas.first().name(), replicas.second().name()).isPresent())
-                .flatMap(replicas -> spread.meeting(replicas, service).map(rack -> new Meeting(replicas, rack)).stream())).toList(),
-                meeting -> List.of(meeting.pair().service(), meeting.rack()), same -> problem(spread, same));
+        return Replicas.byService(facts).values().stream().flatMap(service -> problems(facts, spread, service));
+    }
+
+    private static Stream<Problem> problems(Facts facts, RackSpread spread, List<Replicas> service) {
+        HomeHosts homes = new HomeHosts(facts, service);
+        if (spread.isSpread(homes)) {
+            return Stream.empty();
+        }
+        boolean areEven = homes.areEven();
+        List<Meeting> meetings = service.stream()
+                .filter(pair -> areEven || facts.colocations().apart(pair.first().name(), pair.second().name()).isPresent())
+                .flatMap(pair -> spread.meeting(pair).map(rack -> new Meeting(pair, rack)).stream()).toList();
+        return Problem.byCause(meetings, Meeting::rack, same -> problem(spread, same, homes));
     }
 
     private record Meeting(Replicas pair, FailureDomain rack) {
     }
 
-    private static Problem problem(RackSpread spread, List<Meeting> same) {
+    private static Problem problem(RackSpread spread, List<Meeting> same, HomeHosts homes) {
         Meeting first = same.getFirst();
         List<Primitive> machines = Replicas.machines(same.stream().map(Meeting::pair).toList());
         Problem problem = Problem.of("Virtual machines %s run %s, but %s be placed in %s."
@@ -46,6 +55,6 @@ final class Dom06ReplicasInDifferentRacks extends BuiltInRule {
                 .because("The failure of that rack would stop several replicas at once.");
         return spread.spreading(
                 "Keep %s in different racks while possible".formatted(Names.listed(machines.stream().map(Primitive::name).toList(), 4)),
-                same.stream().map(Meeting::pair).toList()).map(problem::fix).orElse(problem);
+                same.stream().map(Meeting::pair).toList(), homes).map(problem::fix).orElse(problem);
     }
 }

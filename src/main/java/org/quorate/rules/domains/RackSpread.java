@@ -31,40 +31,38 @@ record RackSpread(Facts facts, List<FailureDomain> racks) {
                 FailureDomains.of(facts).of(FailureDomain.Kind.RACK).filter(rack -> !rack.machines().isEmpty()).toList());
     }
 
-    /// Returns a rack in which two machines can run on different hosts, unless the machines of their service are already spread.
-    ///
-    /// @param service all pairs of their service
-    Optional<FailureDomain> meeting(Replicas pair, List<Replicas> service) {
-        return racks.size() < 2 || pair.areInDifferentPlaces(facts) || isSpread(Replicas.machines(service)) ? Optional.empty()
+    /// Returns a rack in which two machines can run on different hosts.
+    Optional<FailureDomain> meeting(Replicas pair) {
+        return pair.areInDifferentPlaces(facts) ? Optional.empty()
                 : racks.stream().filter(rack -> hosts(pair.second(), rack)
                         .anyMatch(node -> hosts(pair.first(), rack).anyMatch(other -> !other.equals(node)))).findFirst();
     }
 
-    /// Whether each machine prefers one rack, and together they use as many racks as they can.
-    private boolean isSpread(List<Primitive> machines) {
-        List<FailureDomain> homes = machines.stream().flatMap(machine -> home(machine).stream()).toList();
-        long usable =
-                racks.stream().filter(rack -> machines.stream().anyMatch(machine -> hosts(machine, rack).findAny().isPresent())).count();
+    /// Whether there is no second rack, or each machine prefers one rack and together they use as many as they can.
+    boolean isSpread(HomeHosts service) {
+        if (racks.size() < 2) {
+            return true;
+        }
+        List<Primitive> machines = service.machines();
+        List<FailureDomain> homes = machines.stream().flatMap(machine -> commonRack(service.favourites(machine)).stream()).toList();
+        long usable = usableRacks(service);
         return homes.size() == machines.size() && usable > 1 && homes.stream().distinct().count() >= Math.min(machines.size(), usable);
     }
 
-    private Optional<FailureDomain> home(Primitive machine) {
-        List<Node> hosts = facts.locations().allowedClusterNodes(machine);
-        int best = hosts.stream().mapToInt(node -> score(machine, node)).max().orElse(0);
-        List<Optional<FailureDomain>> homes =
-                hosts.stream().filter(node -> score(machine, node) == best).map(this::rack).distinct().toList();
-        return homes.size() == 1 ? homes.getFirst() : Optional.empty();
+    private long usableRacks(HomeHosts service) {
+        return service.hosts().stream().flatMap(host -> rack(host).stream()).distinct().count();
     }
 
-    private int score(Primitive machine, Node node) {
-        return facts.locations().score(machine, node).orElse(0);
+    private Optional<FailureDomain> commonRack(List<Node> hosts) {
+        List<Optional<FailureDomain>> all = hosts.stream().map(this::rack).distinct().toList();
+        return all.size() == 1 ? all.getFirst() : Optional.empty();
     }
 
     private Stream<Node> hosts(Primitive machine, FailureDomain rack) {
         return facts.locations().allowedClusterNodes(machine).stream().filter(node -> isIn(node, rack));
     }
 
-    private Optional<FailureDomain> rack(Node node) {
+    Optional<FailureDomain> rack(Node node) {
         return racks.stream().filter(rack -> isIn(node, rack)).findFirst();
     }
 
@@ -72,10 +70,13 @@ record RackSpread(Facts facts, List<FailureDomain> racks) {
         return node.machine().filter(rack.machines()::contains).isPresent();
     }
 
-    /// Sets a node attribute for the rack, and keeps each pair apart by it.
+    /// Sets a node attribute for the rack, and keeps each pair apart by it. More machines than racks get preferred hosts instead.
     ///
     /// @return empty if the rack of a cluster node is unknown, or the attribute already has another value
-    Optional<Edit> spreading(String label, List<Replicas> pairs) {
+    Optional<Edit> spreading(String label, List<Replicas> pairs, HomeHosts service) {
+        if (service.outnumber(usableRacks(service))) {
+            return service.spreading(label, this::rack);
+        }
         Edit edit = Edit.of(label, design -> design);
         for (Node node : facts.nodes().clusterNodes()) {
             Optional<String> rack = rack(node).map(FailureDomain::name);
