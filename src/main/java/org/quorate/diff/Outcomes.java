@@ -34,6 +34,10 @@ record Outcomes(ResultComparison results) {
         FailureHarms after = results.after();
         List<Consequence> found = new ArrayList<>();
         results.singles(wanted).forEach((name, change) -> {
+            // WorseResults names the services that can have two writers.
+            if (change.old().outage().equals(change.now().outage())) {
+                return;
+            }
             boolean isNew = !results.before().has(name);
             Consequence consequence = consequence(change, Consequence.OF_SINGLE + name, "If " + after.phrase(name, isNew ? " (new)" : ""),
                     after.kind(name), List.of(after.element(name)));

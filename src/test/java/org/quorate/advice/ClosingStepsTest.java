@@ -47,16 +47,14 @@ class ClosingStepsTest {
                 .containsExactly("FEN-04", "GOAL-01", "FEN-26", "FEN-28");
     }
 
-    /// Enabling fencing makes the failure of the switch worse, but only until the step for FEN-26.
+    /// With fencing, the failure of the switch stops the services. Without it, they could have two writers.
     @Test
-    void aPassingHarmIsNoPriceAndMemoryComesWithAPlacementStrategy() throws IOException {
+    void enablingFencingHasNoPriceAndMemoryComesWithAPlacementStrategy() throws IOException {
         Design draft = DraftCase.read("full-hosts-without-fencing");
         Plan plan = Advise.goals(draft);
 
         assertThat(Capacity.of(finished(plan).facts()).isByUtilization()).isTrue();
         assertThat(plan.edit().orElseThrow().apply(draft).info().outside()).noneMatch(task -> task.startsWith("Risk:"));
-        assertThat(plan.remarks()).anyMatch(line -> line.startsWith("Unsafe without the later steps: "));
-        Plan half = new Plan(plan.advice().stream().takeWhile(step -> step.weakness().errors().isEmpty()).toList(), true);
-        assertThat(half.edit().orElseThrow().apply(draft).info().outside()).anyMatch(task -> task.startsWith("Risk:"));
+        assertThat(plan.advice()).noneMatch(Advice::isUnsafe);
     }
 }

@@ -2,6 +2,9 @@ package org.quorate.advice;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -10,11 +13,15 @@ import org.junit.jupiter.api.Test;
 import org.quorate.advice.cure.Note;
 import org.quorate.analysis.Facts;
 import org.quorate.cli.GoalCases;
+import org.quorate.cli.output.AdviceText;
+import org.quorate.cli.output.Display;
+import org.quorate.cli.output.TextOutput;
 import org.quorate.compose.fencing.SbdDiskFencing;
 import org.quorate.model.Design;
 import org.quorate.model.edit.Assumed;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.DesignCheck;
+import org.quorate.rules.Remedy;
 import org.quorate.simulate.fencing.FencingBuilder;
 import org.quorate.simulate.safety.CheckedDesign;
 import org.quorate.simulate.safety.Price;
@@ -130,6 +137,29 @@ class FinalEditTest {
         assertThat(new Plan(steps, true).isUnsafe()).isFalse();
         assertThat(tasks()).noneMatch(task -> task.startsWith("Risk:"));
         assertThat(changes().toString()).doesNotContain("unsafe");
+    }
+
+    @Test
+    void stoppingBeforeTheStepThatRemovesADangerGivesAWarning() {
+        Design withSwitch = GoalCases.parsed(SECOND_SWITCH);
+        Design unfenced = Remedy.setProperty("stonith-enabled", "false").apply(withSwitch);
+        step(unfenced, List.of(new Price(Price.Kind.WORSE_FAILURE, "web can run twice.", Optional.empty(), Optional.empty())));
+        assertThat(tasks()).anyMatch(task -> task.startsWith("Risk:"));
+
+        step(Remedy.setProperty("cluster-delay", "61s").apply(withSwitch));
+
+        assertThat(tasks()).noneMatch(task -> task.startsWith("Risk:"));
+        assertThat(new Plan(steps, true).remarks())
+                .anyMatch(line -> line.startsWith("Unsafe without the later steps: ") && line.endsWith("resources can run twice."));
+        assertThat(afterStoppingBeforeTheLastStep()).containsSubsequence("only a part of the plan", "Unsafe: web can run twice.");
+    }
+
+    private String afterStoppingBeforeTheLastStep() {
+        List<PlanStep> shown = new Plan(steps, true).steps();
+        ByteArrayOutputStream printed = new ByteArrayOutputStream();
+        new AdviceText(new TextOutput(new PrintStream(printed, true, StandardCharsets.UTF_8), Display.PLAIN))
+                .printDifference(new Plan(steps.subList(0, steps.size() - 1), true), shown.subList(0, shown.size() - 1));
+        return printed.toString(StandardCharsets.UTF_8);
     }
 
     @Test

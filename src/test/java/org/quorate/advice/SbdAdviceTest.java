@@ -80,7 +80,7 @@ class SbdAdviceTest {
         assertThat(facts.sbd().disks().value().orElseThrow()).as("no existing volume is overwritten").doesNotContain(
                 "/dev/disk/by-id/spare");
         assertThat(advice.edit().assumed()).extracting(Assumed::what).contains("SBD disk");
-        assertThat(advice.price().drawbacks()).extracting(Price::kind).contains(Price.Kind.SINGLE_SBD_DISK);
+        assertThat(advice.price().drawbacks()).extracting(Price::kind).contains(Price.Kind.NEW_DEPENDENCY);
         assertThat(advice.text()).contains("pcs cluster stop --all", "sbd query-watchdog", "Without sbd_remote")
                 .doesNotContain("cannot verify sbd");
     }

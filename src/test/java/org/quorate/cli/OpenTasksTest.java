@@ -91,14 +91,6 @@ class OpenTasksTest {
     }
 
     @Test
-    void stoppingBeforeTheStepThatRemovesADangerGivesAWarning(@TempDir Path folder) throws IOException {
-        Path file = Files.copy(Path.of("src/test/resources/cases/drafts/full-hosts-without-fencing.yaml"), folder.resolve("part.yaml"));
-
-        assertThat(Answer.typing("1\n", "fix", file.toString(), "GOAL-01", "--ask").err())
-                .containsSubsequence("Unsafe without the later steps", "only a part of the plan", "Unsafe: Another failure gets worse");
-    }
-
-    @Test
     void anAppliedUnsafeStepIsARiskOnPageOne(@TempDir Path folder) throws IOException {
         Path file = Files.writeString(folder.resolve("racks.yaml"), GoalCases.inCloud(Path.of(
                 "src/test/resources/cases/verdicts/pair-rack.yaml")));

@@ -27,6 +27,7 @@ import org.quorate.simulate.sweep.FailureList;
 import org.quorate.simulate.sweep.SingleFailures;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.impact.Services;
+import org.quorate.simulate.whatif.state.Warning;
 
 /// What failures do to one design. Parts are known by the names that people give them, so that they are found again in another design.
 public final class FailureHarms {
@@ -77,7 +78,9 @@ public final class FailureHarms {
     }
 
     private Harm single(String name) {
-        return Harm.of(events.getOrDefault(name, List.of()).stream().map(singles::result).toList());
+        List<Event> alike = events.getOrDefault(name, List.of());
+        List<Warning> warnings = alike.stream().flatMap(event -> singles.plan(List.of(event)).warnings().stream()).toList();
+        return Harm.of(alike.stream().map(singles::result).toList(), warnings);
     }
 
     /// What runs while all is well, the machines of guest nodes last.
@@ -120,8 +123,9 @@ public final class FailureHarms {
         return FailureList.parts(List.of(event(name))).getFirst();
     }
 
+    /// The quick prediction of a pair does not look for two writers.
     Harm of(Pair pair) {
-        return Harm.of(List.of(combined.result(List.of(event(pair.one()), event(pair.other())))));
+        return Harm.of(List.of(combined.result(List.of(event(pair.one()), event(pair.other())))), List.of());
     }
 
     /// What only both together do, of all that the pair does.

@@ -6,8 +6,13 @@ package org.quorate.simulate.comparison;
 /// @param own for a pair of failures: what it does in only one design, and neither of its parts does alone
 public record HarmChange(Harm old, Harm now, Harm own, boolean isWorse) {
 
+    /// Returns what the failure does only in the later design.
+    public Harm added() {
+        return now.without(old);
+    }
+
     /// It is no gain that a new service is lost instead of an old one.
     boolean counts() {
-        return isWorse || now.weight() < old.weight();
+        return isWorse || Harm.ORDER.compare(now, old) < 0;
     }
 }

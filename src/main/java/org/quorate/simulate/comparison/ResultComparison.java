@@ -66,13 +66,20 @@ public final class ResultComparison {
             Harm known = earlierHarms.getOrDefault(name, Harm.NONE).renamed(newNodeNames.get());
             Harm old = known.among(services());
             Harm now = harm.among(services());
-            HarmChange change = new HarmChange(known, harm, now, now.isWorseThan(old));
+            Harm compared = old.unfenced().isEmpty() ? now : now.withoutNodes(newNodes(now.unfenced()));
+            HarmChange change = new HarmChange(known, harm, now, compared.isWorseThan(old));
             boolean isRenamed = !earlierHarms.containsKey(name) && replacesPart(now, earlierHarms);
             if (!isRenamed && !old.equals(now) && change.counts()) {
                 changes.put(name, change);
             }
         });
         return changes;
+    }
+
+    /// Returns those that only the later design has. They add nothing to a recovery that is already blocked.
+    private Set<String> newNodes(Set<String> nodes) {
+        return nodes.stream().filter(node -> earlier.nodes().find(node).isEmpty() && !newNodeNames.get().containsValue(node))
+                .collect(Collectors.toSet());
     }
 
     /// Whether a new part does no more harm than a removed one did.
@@ -95,7 +102,7 @@ public final class ResultComparison {
         }
         Harm better = before().together(pair, known).renamed(newNodeNames.get()).without(now);
         return Optional.of(new HarmChange(allBefore.renamed(newNodeNames.get()), allAfter, better, false))
-                .filter(change -> !better.isNone() && now.weight() < old.weight() && change.counts());
+                .filter(change -> !better.isNone() && Harm.ORDER.compare(now, old) < 0 && change.counts());
     }
 
     /// A node that cannot be fenced blocks whatever happens to run there. It is no gain and no loss that other services do so now.
@@ -141,8 +148,9 @@ public final class ResultComparison {
     /// Whether the steps of a scenario end with less harm in the later design.
     public boolean endsBetter(Scenario scenario) {
         try {
-            return finalHarm(earlier, scenario).isWorseThan(finalHarm(later, scenario))
-                    && !finalHarm(later, scenario).isWorseThan(finalHarm(earlier, scenario));
+            Harm old = finalHarm(earlier, scenario);
+            Harm now = finalHarm(later, scenario);
+            return old.isWorseThan(now) && !now.isWorseThan(old);
         } catch (UnclearEventException objectIsMissing) {
             return false;
         }

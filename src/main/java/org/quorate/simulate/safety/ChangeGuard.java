@@ -45,7 +45,7 @@ public final class ChangeGuard {
         return common(before, after, Set.of());
     }
 
-    /// Whether no loss or standby of a node gets worse, and no resource can run where it could not.
+    /// Whether no loss or standby of a node gets worse, no services are concentrated, and no resource can run where it could not.
     public static boolean keepsPlacement(CheckedDesign before, CheckedDesign after) {
         return PlacementChanges.between(before, after).isEmpty();
     }
@@ -61,7 +61,7 @@ public final class ChangeGuard {
         WorseResultPrices worse = new WorseResultPrices(before, after);
         return common(before, after,
                 Set.of(Kind.REMOTE_WATCHDOG, Kind.WORSE_FAILURE, Kind.CONDITION, Kind.OUTDATED_SCENARIO, Kind.SLOWER_RECOVERY,
-                        Kind.SINGLE_SBD_DISK, Kind.MANAGED_AGAIN))
+                        Kind.NEW_DEPENDENCY, Kind.MANAGED_AGAIN))
                 .comparing(worse::ofPromises).comparing(worse::ofMissedGoals).comparing(() -> worse.ofSingleFailures(start))
                 .comparing(worse::ofSlowerRecovery).comparing(() -> ManagedAgain.between(before, after));
     }

@@ -2,8 +2,10 @@ package org.quorate.simulate.safety;
 
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.quorate.analysis.Facts;
@@ -13,9 +15,8 @@ import org.quorate.model.Bundle;
 import org.quorate.model.ElementId;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
+import org.quorate.simulate.comparison.Harm;
 import org.quorate.simulate.safety.Price.Kind;
-import org.quorate.simulate.whatif.fencing.FencingPlan;
-import org.quorate.simulate.whatif.fencing.FencingPlan.Duty;
 import org.quorate.text.Names;
 
 /// Finds the losses and standbys of nodes that a fix makes worse, and the nodes that it opens to a resource. It needs no goals.
@@ -32,6 +33,7 @@ final class PlacementChanges {
     private final NodeOutages earlier;
     private final NodeOutages later;
     private final List<SameNode> nodes = new ArrayList<>();
+    private final Map<String, String> newNames = new HashMap<>();
     private final RunningResources earlierStart;
     private final RunningResources laterStart;
 
@@ -47,6 +49,7 @@ final class PlacementChanges {
                     .or(() -> after.nodes().all().stream().filter(renamed -> renamed.element().equals(node.element())).findFirst())
                     .ifPresent(same -> nodes.add(new SameNode(node, same)));
         }
+        nodes.forEach(node -> newNames.put(node.before().name(), node.after().name()));
     }
 
     /// Returns the first price of each kind.
@@ -63,6 +66,7 @@ final class PlacementChanges {
         List<Price> prices = new ArrayList<>();
         startedResource(earlierStart, laterStart).ifPresent(change -> prices.add(new Price(Kind.NEW_PLACE, change + ".")));
         LongWork.mapInParallel("simulating failures", representatives(), this::prices).forEach(prices::addAll);
+        new Concentration(before, after).price().ifPresent(prices::add);
         openedNode().ifPresent(prices::add);
         Set<Kind> seen = EnumSet.noneOf(Kind.class);
         return prices.stream().filter(price -> seen.add(price.kind())).toList();
@@ -108,16 +112,9 @@ final class PlacementChanges {
 
     /// The scheduler alone knows neither votes nor fence devices.
     private Optional<String> lostRecovery(SameNode node) {
-        FencingPlan old = earlier.plan(node.before());
-        FencingPlan now = later.plan(node.after());
-        if (!old.isQuorate() || !old.duties().stream().allMatch(Duty::isPossible)) {
-            return Optional.empty();
-        }
-        if (!now.isQuorate()) {
-            return Optional.of("the cluster would lose quorum");
-        }
-        return now.duties().stream().filter(duty -> !duty.isPossible()).findFirst()
-                .map(duty -> duty.target().name() + " could not be fenced");
+        Harm old = Harm.of(earlier.plan(node.before())).renamed(newNames);
+        Harm now = Harm.of(later.plan(node.after()));
+        return now.isWorseThan(old) ? Optional.of(now.without(old).text()) : Optional.empty();
     }
 
     /// Finds a resource that runs only after the fix, such as one that an ordering constraint has kept stopped.

@@ -13,7 +13,7 @@ public record Price(Kind kind, String text, Optional<Finding> finding, Optional<
 
     public enum Kind {
         STOPPED_SERVICE, LOST_FENCING, REMOTE_WATCHDOG, WRONG_HOST, ERROR, WORSE_FAILURE, GOAL, SCENARIO, ERASED_FACT, CONDITION,
-        OUTDATED_SCENARIO, SLOWER_RECOVERY, NEW_PLACE, SINGLE_SBD_DISK, MANAGED_AGAIN
+        OUTDATED_SCENARIO, SLOWER_RECOVERY, NEW_PLACE, NEW_DEPENDENCY, MANAGED_AGAIN
     }
 
     Price(Kind kind, String text) {
@@ -25,7 +25,7 @@ public record Price(Kind kind, String text, Optional<Finding> finding, Optional<
     }
 
     public boolean isUnsafe() {
-        return kind != Kind.CONDITION && kind != Kind.OUTDATED_SCENARIO && kind != Kind.SLOWER_RECOVERY && kind != Kind.SINGLE_SBD_DISK
+        return kind != Kind.CONDITION && kind != Kind.OUTDATED_SCENARIO && kind != Kind.SLOWER_RECOVERY && kind != Kind.NEW_DEPENDENCY
                 && kind != Kind.MANAGED_AGAIN;
     }
 
@@ -35,7 +35,7 @@ public record Price(Kind kind, String text, Optional<Finding> finding, Optional<
             case CONDITION -> "New condition: ";
             case OUTDATED_SCENARIO -> "Note: ";
             case SLOWER_RECOVERY -> "Slower afterwards: ";
-            case SINGLE_SBD_DISK -> "New dependency: ";
+            case NEW_DEPENDENCY -> "New dependency: ";
             case MANAGED_AGAIN -> "Risk: ";
             default -> "Unsafe: ";
         } + text;

@@ -5,16 +5,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
-import org.quorate.analysis.Facts;
 import org.quorate.analysis.agents.OwnerConflicts;
-import org.quorate.analysis.nodes.Node;
-import org.quorate.finding.Severity;
-import org.quorate.finding.Trait;
-import org.quorate.model.PlaceTree;
 import org.quorate.model.Scenario;
-import org.quorate.model.SharedStorage;
-import org.quorate.model.Topology;
 import org.quorate.simulate.comparison.CellChange;
 import org.quorate.simulate.comparison.Harm;
 import org.quorate.simulate.comparison.HarmChange;
@@ -90,7 +82,7 @@ final class WorseResultPrices {
                 .toList();
     }
 
-    /// Detects a change that only moves an impact to another failure.
+    /// Finds the single failures that end worse, by the order of [Harm]. It names one that is unsafe, with two writers if any has them.
     ///
     /// @param start the design before all steps of the plan. A failure that ends no worse than it did there has no price
     List<Price> ofSingleFailures(CheckedDesign start) {
@@ -98,64 +90,25 @@ final class WorseResultPrices {
             return List.of(new Price(Kind.ERROR, "Conflicting resources could run on one node after a failover."));
         }
         Map<String, HarmChange> singles = results.singles(_ -> true);
+        List<Map.Entry<String, HarmChange>> worse = singles.entrySet().stream().filter(single -> single.getValue().isWorse())
+                .sorted(Comparator.comparing(single -> !single.getValue().added().twoWriters())).toList();
         ResultComparison sinceStart = new ResultComparison(start.facts(), after.facts());
+        ArrayDependencies arrays = new ArrayDependencies(before.facts(), after.facts(), singles);
         List<Price> prices = new ArrayList<>();
-        for (Map.Entry<String, HarmChange> single : singles.entrySet()) {
+        for (Map.Entry<String, HarmChange> single : worse) {
             String failure = single.getKey();
-            if (endsWorse(single.getValue(), before) && !replacesLocalStorage(failure, singles)
-                    && sinceStart.singles(failure::equals).values().stream().anyMatch(change -> endsWorse(change, start))) {
-                if (holdsOnlyDiskOfRemoteNodes(failure)) {
-                    prices.add(new Price(Kind.SINGLE_SBD_DISK, "If %s fails, sbd resets the remote nodes: %s. Three SBD disks avoid that."
-                            .formatted(failure, single.getValue().now().text())));
-                    continue;
-                }
+            if (sinceStart.singles(failure::equals).values().stream().noneMatch(HarmChange::isWorse)) {
+                continue;
+            }
+            Optional<Price> dependency = arrays.price(failure, single.getValue());
+            if (dependency.isEmpty()) {
                 String text = "Another failure gets worse: if %s, %s.".formatted(results.after().phrase(failure, ""),
                         single.getValue().now().text());
                 return List.of(new Price(Kind.WORSE_FAILURE, text, Optional.empty(), Optional.of(results.after().event(failure))));
             }
+            prices.add(dependency.get());
         }
         return prices;
-    }
-
-    /// One SBD disk on an existing array is a usual design. Its failure stops services, but cannot damage data.
-    private boolean holdsOnlyDiskOfRemoteNodes(String failure) {
-        Facts facts = after.facts();
-        List<String> disks = facts.sbd().disks().value().orElse(List.of());
-        boolean holdsDisk = disks.size() == 1 && facts.topology().named(SharedStorage.class, failure).stream()
-                .flatMap(array -> array.luns().stream()).anyMatch(lun -> lun.holds(disks.getFirst()));
-        return holdsDisk && before.facts().topology().named(SharedStorage.class, failure).isPresent()
-                && facts.nodes().of(Node.Kind.REMOTE).anyMatch(facts.fencing()::isByDisk);
-    }
-
-    /// A node that cannot be fenced blocks the recovery until an administrator acts. Which services wait for that is chance, and a new
-    /// node beside it adds nothing. With fencing disabled, or aimed at the wrong host, the same failure risked two writers. That is no
-    /// better than a block, or than a loss of quorum that stops no further service, unless the new design has errors.
-    private boolean endsWorse(HarmChange change, CheckedDesign earlier) {
-        Harm added = change.now().without(change.old());
-        boolean strandsKnownNode = added.unfenced().stream().anyMatch(node -> earlier.facts().nodes().find(node).isPresent());
-        boolean wasBlocked = !change.old().unfenced().isEmpty() && !strandsKnownNode && !added.quorumLost();
-        boolean wasMisdirected =
-                earlier.findings().stream().anyMatch(each -> each.has(Trait.WRONG_TARGET) && each.severity() == Severity.ERROR);
-        boolean isOnlyFencing = added.quorumLost() ? added.lost().isEmpty() && !change.old().lost().isEmpty() : !added.unfenced().isEmpty();
-        boolean wasUnprotected = (wasMisdirected || !earlier.facts().fencing().isEnabled()) && isOnlyFencing
-                && after.findings().stream().noneMatch(finding -> finding.severity() == Severity.ERROR);
-        return change.isWorse() && !wasBlocked && !wasUnprotected;
-    }
-
-    /// Data that leaves a host must then depend on an array. That is no worse than depending on the host's own disks.
-    private boolean replacesLocalStorage(String failure, Map<String, HarmChange> singles) {
-        Topology topology = after.facts().topology();
-        HarmChange array = singles.get(failure);
-        if (array == null || topology.named(SharedStorage.class, failure).isEmpty()) {
-            return false;
-        }
-        List<HarmChange> localDisks = topology.all(SharedStorage.class).filter(PlaceTree.of(topology)::isInMachine)
-                .flatMap(local -> Stream.ofNullable(singles.get(local.name()))).toList();
-        Harm added = array.now().without(array.old());
-        for (HarmChange local : localDisks) {
-            added = added.without(local.old().without(local.now()));
-        }
-        return !localDisks.isEmpty() && added.isNone();
     }
 
     private static List<Price> brokenGoals(List<CellChange> cells) {

@@ -6,12 +6,14 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
+import org.quorate.analysis.Facts;
 import org.quorate.model.Design;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Checker;
 import org.quorate.rules.DesignCheck;
 import org.quorate.rules.catalogue.RuleCatalogue;
+import org.quorate.simulate.Placement;
 import org.quorate.simulate.safety.Price.Kind;
 
 class PlacementChangesTest {
@@ -69,16 +71,66 @@ class PlacementChangesTest {
                 "promotable", "true");
     }
 
+    private static Designs spread() {
+        return Designs.cluster().nodes(3).fenceEach().resource("web").resource("db").location("web", "node1", "100")
+                .location("db", "node2", "100");
+    }
+
+    @Test
+    void servicesThatWereSpreadMustNotMeet() {
+        assertThat(prices(spread(), spread().location("db", "node1", "200"))).extracting(Price::text)
+                .containsExactly("If node1 fails, 2 resources would stop at once instead of at most 1.");
+        assertThat(kinds(spread(), spread().location("db", "node3", "200"))).isEmpty();
+    }
+
+    @Test
+    void theyMustNotMeetInOneRackEither() {
+        Designs racks = Designs.cluster().rack("a").rack("b").hosts(3).place("host1", "a").place("host2", "b").place("host3", "a")
+                .fenceEach().resource("web").resource("db").location("web", "node1", "100").location("db", "node2", "100");
+
+        assertThat(prices(racks.design(), racks.location("db", "node3", "200").design())).extracting(Price::text)
+                .containsExactly("If a fails, 2 resources would stop at once instead of at most 1.");
+    }
+
+    @Test
+    void aDependentMayJoinItsPrimary() {
+        assertThat(kinds(spread(), spread().colocation("web", "db", "INFINITY"))).isEmpty();
+    }
+
+    @Test
+    void anotherChoiceAmongEqualScoresIsNoConcentration() {
+        Designs free = Designs.cluster().nodes(2).resource("web").fence("one", "fence_xvm", "node1", "node2").resource("db");
+        Design before = free.location("one", "node1", "100").design();
+        Design after = free.fence("two", "fence_xvm", "node1", "node2").location("one", "node2", "200").location("two", "node2", "200")
+                .design();
+
+        assertThat(Placement.estimate(Facts.of(before.topology())).node("web")).isNotEqualTo(
+                Placement.estimate(Facts.of(before.topology())).node("db"));
+        assertThat(Placement.estimate(Facts.of(after.topology())).node("web")).isEqualTo(
+                Placement.estimate(Facts.of(after.topology())).node("db"));
+        assertThat(prices(before, after)).isEmpty();
+    }
+
+    @Test
+    void twoWritersAreWorseThanABlockedRecovery() {
+        Designs blocked = Designs.cluster().nodes(3).fence("one", "fence_xvm", "node1").resource("web");
+        Design enabled = blocked.design();
+        Design disabled = blocked.property("stonith-enabled", "false").design();
+
+        assertThat(prices(disabled, enabled)).extracting(Price::kind).doesNotContain(Kind.WORSE_FAILURE);
+        assertThat(prices(enabled, disabled)).extracting(Price::text).contains("If node1 fails, resources can run twice.");
+    }
+
     @Test
     void aLostQuorumCounts() {
         assertThat(prices(pair(), pair().quorum("two_node", "0"))).extracting(Price::text)
-                .containsExactly("If node1 fails, the cluster would lose quorum.");
+                .containsExactly("If node1 fails, quorum is lost.");
     }
 
     @Test
     void aNodeThatCanNoLongerBeFencedCounts() {
         Designs after = Designs.cluster().nodes(2).quorum("two_node", "1").fence("one", "fence_xvm", "node1").resource("web");
-        assertThat(prices(pair(), after)).extracting(Price::text).containsExactly("If node2 fails, node2 could not be fenced.");
+        assertThat(prices(pair(), after)).extracting(Price::text).containsExactly("If node2 fails, node2 cannot be fenced.");
     }
 
     @Test
