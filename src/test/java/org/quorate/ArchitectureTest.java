@@ -90,7 +90,7 @@ class ArchitectureTest {
             .whereLayer("spreadsheet").mayOnlyAccessLayers("text", "model", "fencing", "finding", "agents", "formats", "analysis", "compose")
             .whereLayer("template").mayOnlyAccessLayers("text", "model", "fencing", "agents")
             .whereLayer("blueprint").mayOnlyAccessLayers("text", "model", "fencing", "finding", "formats", "analysis", "simulate")
-            .whereLayer("rules").mayOnlyAccessLayers("text", "model", "fencing", "finding", "agents", "analysis", "simulate")
+            .whereLayer("rules").mayOnlyAccessLayers("text", "model", "fencing", "finding", "agents", "analysis", "simulate", "compose")
             .whereLayer("profile").mayOnlyAccessLayers("text", "model", "fencing", "finding", "agents", "formats", "analysis", "rules")
             .whereLayer("layout").mayOnlyAccessLayers("text", "model", "fencing", "finding", "analysis", "simulate")
             .whereLayer("drawing").mayOnlyAccessLayers("text", "model", "fencing", "finding", "agents", "analysis", "simulate", "layout")
@@ -119,6 +119,10 @@ class ArchitectureTest {
             .and().doNotHaveSimpleName("PlannedLevel")
             .should().accessTargetWhere(target(name("<init>")).and(target(owner(assignableTo(FencingLevel.class).or(assignableTo(Sbd.class))))))
             .orShould().accessTargetWhere(target(name("stonith")).and(target(owner(assignableTo(AgentName.class)))));
+
+    @ArchTest
+    static final ArchRule RULES_USE_ONLY_THE_PATH_OF_EDITS = noClasses().that().resideInAPackage("org.quorate.rules..")
+            .should().dependOnClassesThat().haveNameMatching("org\\.quorate\\.compose\\.(?!consequences\\.(Consequences|RefusedEdit)$).*");
 
     @ArchTest
     static final ArchRule ONLY_PROFILES_CREATES_CHECKERS = noClasses().that().doNotBelongToAnyOf(Profiles.class, Checker.class)

@@ -22,6 +22,7 @@ import org.quorate.model.PhysicalElement;
 import org.quorate.model.PlaceTree;
 import org.quorate.model.Topology;
 import org.quorate.model.edit.Edit;
+import org.quorate.model.edit.EditPath;
 import org.quorate.simulate.Status;
 import org.quorate.simulate.safety.ChangeGuard;
 import org.quorate.simulate.safety.CheckedDesign;
@@ -31,7 +32,7 @@ import org.quorate.text.Ranges;
 ///
 /// @param isUnsafe whether a change is known to be unsafe before any failure is simulated
 /// @param moved    the objects that the changes have put into another place
-record ChangedDesign(List<Change> changes, Design design, Facts facts, boolean isUnsafe, Set<ElementId> moved) {
+record ChangedDesign(List<Change> changes, Design design, Facts facts, boolean isUnsafe, Set<ElementId> moved, EditPath path) {
 
     private static final int LISTED = 2;
 
@@ -69,7 +70,8 @@ record ChangedDesign(List<Change> changes, Design design, Facts facts, boolean i
     /// The candidates see the user's own agents, as the facts do.
     static ChangedDesign of(CheckedDesign unchanged) {
         Topology topology = unchanged.design().topology().withOwnAgents(unchanged.facts().topology().ownAgents());
-        return new ChangedDesign(List.of(), unchanged.design().withTopology(topology), unchanged.facts(), false, Set.of());
+        return new ChangedDesign(List.of(), unchanged.design().withTopology(topology), unchanged.facts(), false, Set.of(),
+                unchanged.editPath());
     }
 
     Cost costWith(Change next, Topology unchanged) {
@@ -86,7 +88,7 @@ record ChangedDesign(List<Change> changes, Design design, Facts facts, boolean i
     Optional<ChangedDesign> with(Change next) {
         Candidate candidate;
         try {
-            candidate = next.candidates().getFirst().withConsequences(design);
+            candidate = next.candidates().getFirst().withConsequences(path, design);
         } catch (RefusedEdit _) {
             return Optional.empty();
         }
@@ -106,7 +108,7 @@ record ChangedDesign(List<Change> changes, Design design, Facts facts, boolean i
                 : new Change(next.cure(), next.isWayRound(), List.of(candidate)));
         boolean isNowUnsafe = isUnsafe || ChangeGuard.isPlainlyUnsafe(facts, after)
                 || (!next.cure().enablesOthers() && ChangeGuard.stopsResources(facts, after));
-        return Optional.of(new ChangedDesign(List.copyOf(all), changed, after, isNowUnsafe, Set.copyOf(allMoved)));
+        return Optional.of(new ChangedDesign(List.copyOf(all), changed, after, isNowUnsafe, Set.copyOf(allMoved), path));
     }
 
     /// Takes back an earlier change. That needs no consequences and no screening, because it restores what the owner had.
@@ -115,7 +117,7 @@ record ChangedDesign(List<Change> changes, Design design, Facts facts, boolean i
         Change change = new Change(_ -> List.of(candidate), false, List.of(candidate));
         Design restored = reversal.apply(design);
         return new ChangedDesign(Stream.concat(changes.stream(), Stream.of(change)).toList(), restored,
-                Facts.of(restored.topology(), Status.ifHealthy(facts.observed())), isUnsafe, moved);
+                Facts.of(restored.topology(), Status.ifHealthy(facts.observed())), isUnsafe, moved, path);
     }
 
     private List<ElementId> movedIn(Design changed) {

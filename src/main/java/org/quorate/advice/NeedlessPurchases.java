@@ -144,7 +144,7 @@ final class NeedlessPurchases {
         Weakness weakness = steps.stream().map(Advice::weakness).reduce(Weakness::and).orElseThrow();
         boolean isLate = steps.stream().flatMap(step -> step.promise().tightest().stream()).anyMatch(each -> each.secondsLeft() < 0);
         AdviceProof.Result result = new AdviceProof(isLate ? new SurvivalAim(aim) : aim, weakness, start, steps.getFirst().before())
-                .of(new ChangedDesign(List.of(change), lean.design(), lean.facts(), false, Set.of()));
+                .of(new ChangedDesign(List.of(change), lean.design(), lean.facts(), false, Set.of(), lean.editPath()));
         List<String> changes = steps.stream().flatMap(step -> step.changes().stream()).toList();
         return result instanceof AdviceProof.Proved(Advice step) ? Optional.of(reworded(step, changes, step.promise())) : Optional.empty();
     }

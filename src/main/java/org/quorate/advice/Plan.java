@@ -3,9 +3,11 @@ package org.quorate.advice;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.quorate.analysis.work.Lazy;
 import org.quorate.model.Design;
 import org.quorate.model.edit.Edit;
+import org.quorate.model.edit.EditPath;
 import org.quorate.simulate.goal.Assumption;
 import org.quorate.text.Count;
 
@@ -77,7 +79,7 @@ public final class Plan {
     private static PlanStep step(FinalEdit edit, FinalEdit.Part part) {
         StepText text = new StepText(edit, part);
         return new PlanStep(List.copyOf(part.advice()), text.lines(true), text.lines(false),
-                Optional.of(Edit.of(part.label(), cures(part.advice()).change())));
+                Optional.of(EditPath.whole(Edit.of(part.label(), cures(part.advice()).change()))));
     }
 
     private static Edit cures(List<Advice> advice) {
@@ -86,8 +88,8 @@ public final class Plan {
 
     /// Returns all changes and their tasks as one edit; empty if there is no advice.
     public Optional<Edit> edit() {
-        return finalEdit.get().map(edit -> Edit.of(edit.label(), design -> withOpenWork(cures(advice()).apply(design))).assuming(edit
-                .assumed()));
+        UnaryOperator<Design> change = design -> withOpenWork(cures(advice()).apply(design));
+        return finalEdit.get().map(edit -> EditPath.whole(Edit.of(edit.label(), change).assuming(edit.assumed())));
     }
 
     /// Saves the purchases, the manual work and any risk as tasks of a design that has all changes.

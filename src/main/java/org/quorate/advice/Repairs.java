@@ -57,7 +57,7 @@ final class Repairs {
         Set<String> causes = new HashSet<>();
         for (Finding finding : design.findings()) {
             if (finding.severity() == Severity.WARNING && !finding.fixes().isEmpty() && !finding.fixes().getFirst().choice()) {
-                Facts fixed = design.after(finding.fixes().getFirst().edit().apply(design.design())).facts();
+                Facts fixed = design.after(finding.fixes().getFirst().edit()).facts();
                 if (symptoms.stream().anyMatch(each -> each.replay(fixed).isEmpty() && each.replay(design.facts()).isPresent())) {
                     causes.add(finding.rule());
                 }

@@ -47,7 +47,8 @@ record Workspace(DesignSession session, Selection selection, DesignStore store, 
         BooleanProperty seen = new SimpleBooleanProperty();
         FindingsVisibility sight = new FindingsVisibility();
         Profiles profiles = new Profiles(program.rules(), Optional.empty(), Places.ofUser().profile());
-        Function<Design, Checker> checker = design -> forSource(store, design).apply(profiles.inWindow(design, store.path()));
+        Function<Design, Checker> checker =
+                design -> forSource(store, design).apply(profiles.inWindow(design, store.path())).withEditPath(session.editPath());
         session.describeAgents(design -> checker.apply(design).described(design).topology().ownAgents());
         Derived<Meaning, CheckResult> check =
                 derived(session, tasks, seen, meaning -> isBlank(meaning.design()) ? new CheckResult(List.of(), List.of(), List.of())

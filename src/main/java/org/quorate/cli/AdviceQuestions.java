@@ -208,6 +208,6 @@ final class AdviceQuestions {
 
     private Design applied(String rule, Optional<Fix> chosen, Design design) {
         chosen.ifPresent(fix -> streams.notes().println(Terminal.line(rule + " " + fix.label())));
-        return chosen.map(fix -> fix.edit().apply(design)).orElse(design);
+        return chosen.map(fix -> checker.editPath().completed(fix.edit(), design).apply(design)).orElse(design);
     }
 }

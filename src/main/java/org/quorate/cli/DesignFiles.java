@@ -13,14 +13,17 @@ import java.util.Map;
 import java.util.Optional;
 import org.quorate.agents.RuntimeValues;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.work.Lazy;
 import org.quorate.cib.XmlElement;
 import org.quorate.cli.output.ImportedLines;
 import org.quorate.cli.output.Location;
 import org.quorate.cli.output.ProgressLine;
 import org.quorate.cli.output.Streams;
 import org.quorate.cli.output.Terminal;
+import org.quorate.compose.consequences.Consequences;
 import org.quorate.designfile.DesignFile;
 import org.quorate.designfile.DesignText;
+import org.quorate.designfile.FollowingDevices;
 import org.quorate.designfile.OutputFiles;
 import org.quorate.designfile.yaml.Comments;
 import org.quorate.designfile.yaml.Place;
@@ -36,6 +39,7 @@ import org.quorate.importing.NamedText;
 import org.quorate.importing.source.Source;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
+import org.quorate.model.edit.EditPath;
 import org.quorate.platform.FileNames;
 import org.quorate.profile.Places;
 import org.quorate.rules.Checker;
@@ -74,7 +78,21 @@ final class DesignFiles {
 
         /// Adapts a checker to the kind of input.
         Checker checkedBy(Checker checker) {
-            return files.stream().anyMatch(Importer::isCib) ? checker.forCluster() : checker;
+            return (files.stream().anyMatch(Importer::isCib) ? checker.forCluster() : checker).withEditPath(editPath());
+        }
+
+        /// Returns the path that the window would take after opening the file. The text is read again only if there is an edit.
+        EditPath editPath() {
+            Lazy<FollowingDevices> devices = new Lazy<>(this::followingDevices);
+            return Consequences.path(_ -> false, edit -> devices.get().with(edit));
+        }
+
+        private FollowingDevices followingDevices() {
+            try {
+                return comments.text().isEmpty() ? FollowingDevices.NONE : DesignText.parse(name, comments.text()).followingDevices();
+            } catch (UnusableFileException unexpected) {
+                throw new IllegalStateException("The same text was read before.", unexpected);
+            }
         }
 
         Named with(Design changed) {

@@ -10,7 +10,6 @@ import org.quorate.cli.output.Streams;
 import org.quorate.cli.output.Terminal;
 import org.quorate.compose.Verdict;
 import org.quorate.compose.naming.Naming;
-import org.quorate.designfile.DesignText;
 import org.quorate.finding.Similar;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.ClusterElement;
@@ -63,7 +62,7 @@ final class RenameCommand implements Callable<Integer> {
         if (file.comments().text().isEmpty()) {
             throw DesignFiles.noDesign(file.name());
         }
-        Edit edit = DesignText.parse(file.name(), file.comments().text()).followingDevices().with(edit(file.design()));
+        Edit edit = file.editPath().completed(edit(file.design()), file.design());
         files.write(output == null ? input : output, file.with(edit.apply(file.design())));
         streams.err().println(Terminal.line("Renamed " + old + " to " + name + "."));
         Assumed.said(edit.assumed()).map(Terminal::line).ifPresent(streams.err()::println);

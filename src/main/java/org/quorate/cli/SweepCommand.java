@@ -87,7 +87,7 @@ final class SweepCommand implements Callable<Integer> {
             throw new Refusal("Invalid value for --order: " + order + ". Use 1, 2 or 3.");
         }
         DesignFiles.Named named = files.usingStatus().readOne(inputs);
-        Checker checker = search.apply(profile.checkerForPrediction(named.design(), named.name()));
+        Checker checker = search.apply(profile.checkerForPrediction(named.design(), named.name())).withEditPath(named.editPath());
         Design design = checker.described(assuming.in(named.design()));
         Facts facts = beginning.facts(design.topology(), named);
         boolean wantsHeadroom = format == Format.json || guestSize.isSpecified() || streams.display().isVerbose();

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.work.Lazy;
 import org.quorate.analysis.work.LongWork;
+import org.quorate.compose.consequences.Consequences;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
 import org.quorate.finding.Trait;
@@ -25,6 +26,7 @@ import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.Settings;
 import org.quorate.model.Topology;
+import org.quorate.model.edit.EditPath;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalMiss;
 import org.quorate.simulate.goal.Requirements;
@@ -46,6 +48,7 @@ public final class Checker {
     private final Map<String, String> agents;
     private final boolean isForCluster;
     private final SearchLimits limits;
+    private final EditPath editPath;
 
     public Checker(Rules rules) {
         this(rules, Map.of(), LocalDate::now);
@@ -54,11 +57,12 @@ public final class Checker {
     /// @param severities what counts where the design's settings say nothing of a rule: `error`, `warning`, `info` or `off`
     /// @param today      the day on which waivers are judged
     public Checker(Rules rules, Map<String, String> severities, Supplier<LocalDate> today) {
-        this(rules, severities, today, Map.of(), false, SearchLimits.DEFAULT);
+        this(rules, severities, today, Map.of(), false, SearchLimits.DEFAULT, Consequences.PLAIN);
     }
 
     private Checker(Rules rules, Map<String, String> severities, Supplier<LocalDate> today, Map<String, String> agents,
-            boolean isForCluster, SearchLimits limits) {
+            boolean isForCluster, SearchLimits limits, EditPath editPath) {
+        this.editPath = editPath;
         this.limits = limits;
         this.isForCluster = isForCluster;
         this.agents = agents;
@@ -69,17 +73,26 @@ public final class Checker {
 
     /// The same with descriptions of the user's own agents, in the format of the agent catalogue.
     public Checker withAgents(Map<String, String> own) {
-        return new Checker(rules, severities, today, own, isForCluster, limits);
+        return new Checker(rules, severities, today, own, isForCluster, limits, editPath);
     }
 
     /// The same for the files of a cluster, without the rules that apply only to designs.
     public Checker forCluster() {
-        return new Checker(rules, severities, today, agents, true, limits);
+        return new Checker(rules, severities, today, agents, true, limits, editPath);
     }
 
     /// The same without a limit on the search for failures.
     public Checker exhaustive() {
-        return new Checker(rules, severities, today, agents, isForCluster, SearchLimits.EXHAUSTIVE);
+        return new Checker(rules, severities, today, agents, isForCluster, SearchLimits.EXHAUSTIVE, editPath);
+    }
+
+    /// The same with the path on which fixes and advice are tried and applied.
+    public Checker withEditPath(EditPath path) {
+        return new Checker(rules, severities, today, agents, isForCluster, limits, path);
+    }
+
+    public EditPath editPath() {
+        return editPath;
     }
 
     /// The design with the user's own agents, so that its facts and predictions know them too.
@@ -197,7 +210,7 @@ public final class Checker {
         }
         known.removeIf(each -> affected.contains(each.finding().rule()));
 
-        Checker plain = new Checker(rules, Map.of(), today, agents, isForCluster, limits);
+        Checker plain = new Checker(rules, Map.of(), today, agents, isForCluster, limits, editPath);
         CheckResult usual = plain.check(design.withSettings(new Settings(ofFindings, Map.of())), facts, affected::contains);
         for (GoalDoubts.Known each : GoalDoubts.Known.in(usual)) {
             known.add(new GoalDoubts.Known(each.finding(), each.acceptance().or(() -> downgrade(each.finding(), checked, settings))));

@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.work.Lazy;
+import org.quorate.compose.consequences.RefusedEdit;
 import org.quorate.finding.Finding;
 import org.quorate.model.ClusterPart;
 import org.quorate.model.Design;
@@ -16,6 +17,8 @@ import org.quorate.model.FailureKind;
 import org.quorate.model.Primitive;
 import org.quorate.model.Topology;
 import org.quorate.model.edit.AssumeNothingElse;
+import org.quorate.model.edit.Edit;
+import org.quorate.model.edit.EditPath;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.Requirements;
 import org.quorate.simulate.safety.CheckedDesign;
@@ -108,6 +111,20 @@ public final class DesignCheck implements CheckedDesign {
     @Override
     public DesignCheck after(Design changed, Facts itsFacts) {
         return of(checker, changed, itsFacts);
+    }
+
+    @Override
+    public EditPath editPath() {
+        return checker.editPath();
+    }
+
+    @Override
+    public Edit completed(Edit edit) {
+        try {
+            return editPath().completed(edit, design);
+        } catch (RefusedEdit _) {
+            return Edit.of(edit.label(), unchanged -> unchanged);
+        }
     }
 
     public Checker checker() {

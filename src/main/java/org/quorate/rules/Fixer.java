@@ -117,7 +117,7 @@ public final class Fixer {
 
         private void decide(Finding finding) {
             Map<Fix, CheckedDesign> tried = new IdentityHashMap<>();
-            Function<Fix, CheckedDesign> result = fix -> tried.computeIfAbsent(fix, _ -> current.after(fix.edit().apply(current.design())));
+            Function<Fix, CheckedDesign> result = fix -> tried.computeIfAbsent(fix, _ -> current.after(fix.edit()));
             Optional<Fix> chosen = decision.on(finding, fix -> ChangeGuard.ofFix(finding, current, result.apply(fix)).prices());
             Optional<CheckedDesign> changed = chosen.map(result).filter(after -> !after.design().equals(current.design()));
             if (changed.isEmpty()) {
@@ -125,7 +125,9 @@ public final class Fixer {
             }
             List<Price> prices = guard.map(each -> each.of(finding, current, changed.get()).prices()).orElse(List.of());
             if (prices.isEmpty()) {
-                applied.add(Correction.of(checker.rules(), finding, chosen.orElseThrow(), current, changed.get()));
+                Fix fix = chosen.orElseThrow();
+                Fix whole = new Fix(fix.label(), current.completed(fix.edit()), fix.choice());
+                applied.add(Correction.of(checker.rules(), finding, whole, current, changed.get()));
                 if (!current.isExempt(finding)) {
                     extendStretch(changed.get());
                 }
@@ -158,7 +160,7 @@ public final class Fixer {
                 return open;
             }
             Map<FindingId, Integer> left = new HashMap<>();
-            open.forEach(finding -> left.put(finding.id(), left(current.design(), finding)));
+            open.forEach(finding -> left.put(finding.id(), left(current, finding)));
             return open.stream().sorted(ActivatingFixes.LAST.thenComparingInt(finding -> left.get(finding.id()))).toList();
         }
 
@@ -168,11 +170,11 @@ public final class Fixer {
         }
     }
 
-    private int left(Design design, Finding finding) {
+    private int left(CheckedDesign current, Finding finding) {
         if (isChoice(finding)) {
             return Integer.MAX_VALUE;
         }
-        Design changed = finding.fixes().getFirst().edit().apply(design);
+        Design changed = current.completed(finding.fixes().getFirst().edit()).apply(current.design());
         return checker.check(changed, Facts.withoutFixes(changed.topology(), Optional.empty())).findings().size();
     }
 

@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import org.quorate.compose.consequences.Consequences;
 import org.quorate.compose.consequences.RefusedEdit;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.edit.Edit;
+import org.quorate.model.edit.EditPath;
 
 /// A change that is worth a trial.
 ///
@@ -52,17 +52,12 @@ public record Candidate(Edit edit, Optional<ElementId> element, Effort effort, L
         return new Candidate(Edit.of(label, change), element, effort);
     }
 
-    /// Adds what follows from the edit, as the window does for each of its edits. The assumed values are those for the given design.
+    /// Adds what follows from the edit, and the PDUs that it needs. The assumed values are those for the given design.
     ///
     /// @throws RefusedEdit if the window would refuse the edit
-    public Candidate withConsequences(Design design) {
-        Edit known = completed(design);
-        Edit complete = Edit.of(edit.label(), other -> (other.equals(design) ? known : completed(other)).apply(other));
-        return new Candidate(complete.assuming(known.assumed()), element, effort, notes, isTotal);
-    }
-
-    private Edit completed(Design design) {
-        return OverflowPdus.added(Consequences.added(edit, design, _ -> false, UnaryOperator.identity()), design);
+    public Candidate withConsequences(EditPath path, Design design) {
+        EditPath withPdus = (bare, before) -> OverflowPdus.added(path.consequencesOf(bare, before), before);
+        return new Candidate(withPdus.completed(edit, design), element, effort, notes, isTotal);
     }
 
     Candidate needing(String sentence) {

@@ -24,6 +24,7 @@ import org.quorate.model.Limits;
 import org.quorate.model.Topology;
 import org.quorate.model.edit.Assumed;
 import org.quorate.model.edit.Edit;
+import org.quorate.model.edit.EditPath;
 import org.quorate.model.edit.History;
 import org.quorate.simulate.Status;
 
@@ -118,6 +119,11 @@ public final class DesignSession {
         return changed;
     }
 
+    /// Returns the path that [#commit] takes. Background work may use it to try an edit.
+    public EditPath editPath() {
+        return Consequences.path(this::isNew, edit -> devices.with(edit));
+    }
+
     /// Adds a listener for commits that were refused or had no effect, after which a field may show a value that the design lacks.
     public void listenUnchanged(Runnable listener) {
         unchangedListeners.add(listener);
@@ -125,7 +131,7 @@ public final class DesignSession {
 
     private boolean applyWithConsequences(Edit edit) {
         try {
-            return apply(Consequences.added(edit, design(), this::isNew, devices::with));
+            return apply(editPath().completed(edit, design()));
         } catch (RefusedEdit refused) {
             refuse("Nothing was changed. " + refused.getMessage());
             return false;

@@ -17,11 +17,20 @@ import org.quorate.model.Primitive;
 import org.quorate.model.Topology;
 import org.quorate.model.edit.DirectCabling;
 import org.quorate.model.edit.Edit;
+import org.quorate.model.edit.EditPath;
 
-/// Adds to an edit everything that follows from it. The window does this for each edit, so no editor has to.
+/// Adds to an edit everything that follows from it. Each edit takes an [EditPath] from here, so no editor has to.
 public final class Consequences {
 
+    /// The path of a design whose objects may all be deployed, and whose file has no short forms.
+    public static final EditPath PLAIN = path(_ -> false, UnaryOperator.identity());
+
     private Consequences() {
+    }
+
+    /// Returns the path that calls [#added] with these arguments.
+    public static EditPath path(Predicate<ElementId> isNew, UnaryOperator<Edit> shortForms) {
+        return (edit, before) -> added(edit, before, isNew, shortForms);
     }
 
     /// Returns the edit with its consequences, for one design.

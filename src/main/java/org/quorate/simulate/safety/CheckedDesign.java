@@ -4,6 +4,8 @@ import java.util.List;
 import org.quorate.analysis.Facts;
 import org.quorate.finding.Finding;
 import org.quorate.model.Design;
+import org.quorate.model.edit.Edit;
+import org.quorate.model.edit.EditPath;
 import org.quorate.simulate.goal.GoalMatrix;
 
 /// A design with its findings and verdicts, each computed once on demand. The rules implement it, because simulations cannot use them.
@@ -36,6 +38,16 @@ public interface CheckedDesign {
 
     /// Whether the fixes of the finding's rule are meant to change where resources can run.
     boolean isExempt(Finding finding);
+
+    EditPath editPath();
+
+    /// Returns an edit of this design with its consequences. It changes nothing if they are refused.
+    Edit completed(Edit edit);
+
+    /// Returns the whole result of an edit.
+    default CheckedDesign after(Edit edit) {
+        return after(completed(edit).apply(design()));
+    }
 
     /// Returns another design, checked by the same rules.
     CheckedDesign after(Design changed, Facts itsFacts);

@@ -37,22 +37,27 @@ public record GuardedFix(DesignSession session, Newest work, Function<Design, Ch
         run(fix, ChangeGuard::ofChange);
     }
 
+    /// @param whole the fix with its consequences
+    private record Judgement(Edit whole, List<Price> prices) {
+    }
+
     private void run(Fix fix, Guard guard) {
         Meaning meaning = session.meaning();
-        work.run(() -> prices(meaning, fix, guard), prices -> {
+        work.run(() -> judge(meaning, fix, guard), judgement -> {
             if (!meaning.equals(session.meaning())) {
                 // The design was edited meanwhile.
                 run(fix, guard);
-            } else if (prices.isEmpty()) {
+            } else if (judgement.prices().isEmpty()) {
                 apply.accept(fix);
             } else {
-                preview.accept(fix.edit(), prices.stream().map(Price::line).toList());
+                preview.accept(judgement.whole(), judgement.prices().stream().map(Price::line).toList());
             }
         });
     }
 
-    private List<Price> prices(Meaning meaning, Fix fix, Guard guard) {
+    private Judgement judge(Meaning meaning, Fix fix, Guard guard) {
         DesignCheck before = DesignCheck.of(checkers.apply(meaning.design()), meaning.design(), meaning.facts());
-        return guard.of(before, before.after(fix.edit().apply(meaning.design()))).prices();
+        Edit whole = before.completed(fix.edit());
+        return new Judgement(whole, guard.of(before, before.after(whole)).prices());
     }
 }

@@ -36,7 +36,7 @@ record Trial(Fix fix, List<ChangedLines.Line> lines, List<Finding> gone, List<Fi
     }
 
     private static Trial of(Judged judged, CheckedDesign before, Finding finding, Fix fix) {
-        CheckedDesign after = before.after(fix.edit().apply(before.design()));
+        CheckedDesign after = before.after(fix.edit());
         Correction correction = Correction.of(judged.checker().rules(), finding, fix, before, after);
         // A lesson can hide findings.
         Set<FindingId> visible = judged.result().findings().stream().map(Finding::id).collect(Collectors.toSet());

@@ -13,7 +13,9 @@ import org.quorate.app.task.Tasks;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Fix;
 import org.quorate.model.Design;
+import org.quorate.model.edit.Edit;
 import org.quorate.rules.Checker;
+import org.quorate.rules.Remedy;
 import org.quorate.rules.catalogue.RuleCatalogue;
 
 class GuardedFixTest {
@@ -33,6 +35,19 @@ class GuardedFixTest {
 
         assertThat(applied).isEmpty();
         assertThat(prices).isNotEmpty();
+    }
+
+    @Test
+    void theGuardJudgesWhatFollowsFromAFix() {
+        Edit stop = Remedy.setProperty("stop-all-resources", "true");
+        Checker stopping = checker.withEditPath((edit, _) -> edit.then(stop));
+        List<Design> previewed = new ArrayList<>();
+
+        new GuardedFix(guarded.session(), guarded.work(), _ -> stopping, applied::add, (edit, _) -> previewed.add(edit.apply(design)))
+                .ofAdvice(finding.fixes().getFirst());
+
+        assertThat(applied).isEmpty();
+        assertThat(previewed).containsExactly(finding.fixes().getFirst().edit().then(stop).apply(design));
     }
 
     @Test
