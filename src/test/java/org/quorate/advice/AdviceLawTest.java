@@ -54,7 +54,7 @@ class AdviceLawTest {
                 withoutAdvice.add(name);
             }
         }
-        assertThat(withoutAdvice).hasSizeLessThanOrEqualTo(designs / 10);
+        assertThat(withoutAdvice).isEmpty();
     }
 
     /// Checks the saved design, which shares no result with the search.

@@ -47,16 +47,16 @@ final class RemedyLaw {
 
     /// what a fault keeps from being seen: by its rule, the rules that judge once it is gone
     private static final Map<String, String> HIDDEN = Map.ofEntries(
-            Map.entry("FEN-01", "FEN-.*|DOM-02|QUO-24"), Map.entry("FEN-03", HOW), Map.entry("FEN-04", HOW), Map.entry("FEN-09", HOW),
+            Map.entry("FEN-03", HOW), Map.entry("FEN-04", HOW), Map.entry("FEN-09", HOW),
             Map.entry("FEN-17", HOW), Map.entry("FEN-19", "REM-22|RES-28"), Map.entry("FEN-22", HOW),
             Map.entry("FEN-15", HOW), Map.entry("FEN-18", HOW), Map.entry("FEN-49", HOW), Map.entry("DOM-01", "DOM-02|DOM-11"),
             Map.entry("NET-15", "NET-0[78]"), Map.entry("REM-03", "REM-23"), Map.entry("REM-07", "RES-28"),
             Map.entry("RES-05", "REM-22"), Map.entry("RES-22", "RES-24"),
             Map.entry("RES-29", "RES-24"), Map.entry("RES-40", "RES-30"));
 
-    /// faults that make failures look harmless: storage has no users, nobody is fenced, a remote node is none, a machine runs several
+    /// faults that make failures look harmless: storage has no users, a remote node is none, a machine runs several
     /// times, or what ties a service to a node is not in force
-    private static final Set<String> HARMLESS = Set.of("DOM-12", "FEN-01", "REM-01", "REM-07", "REM-08", "REM-09", "RES-05");
+    private static final Set<String> HARMLESS = Set.of("DOM-12", "REM-01", "REM-07", "REM-08", "REM-09", "RES-05");
 
     /// How a design stands.
     private static final class Standing {
@@ -119,7 +119,7 @@ final class RemedyLaw {
         for (Finding finding : before.findings) {
             for (Fix fix : finding.fixes()) {
                 String remedy = "%s (%s) %s: ".formatted(finding.rule(), finding.message(), fix.label());
-                Design changed = fix.edit().apply(design);
+                Design changed = before.checked.completed(fix.edit()).apply(design);
                 if (changed.equals(design)) {
                     broken.add(remedy + "changes nothing");
                     continue;

@@ -51,7 +51,6 @@ class RoleLawTest {
     private static final List<String> SERVICES = List.of("one", "two", "both", "all-clone");
     private static final List<String> NO_FENCE_DEVICE = List.of("FEN-03", "FEN-04", "FEN-06");
     private static final List<String> OTHER_VOTES = List.of("DOM-01", "DOM-08", "FEN-42");
-    private static final String INSTANCES_ON_ONE_HOST = "DOM-05";
     private static final Checker CHECKER = new Checker(RuleCatalogue.standard());
 
     private final Map<String, List<String>> faults = new TreeMap<>();
@@ -138,11 +137,17 @@ class RoleLawTest {
         if (before.facts().nodes().clusterNodes().size() != after.facts().nodes().clusterNodes().size()) {
             known.addAll(OTHER_VOTES);
         }
-        if (role == MachineRole.GUEST) {
-            known.add(INSTANCES_ON_ONE_HOST);
+        for (Finding error : errors(saved)) {
+            boolean isExpected = known.contains(error.rule()) || isAboutNewGuest(error, after, converted);
+            expect(isExpected, "new error " + error.rule() + " " + role, error.message());
         }
-        errors(saved).forEach(error -> expect(known.contains(error.rule()), "new error " + error.rule() + " " + role, error.message()));
         return saved;
+    }
+
+    /// A machine with an instance of a clone can share a host with another one as soon as it is a VM.
+    private static boolean isAboutNewGuest(Finding error, Draft after, List<String> converted) {
+        return error.rule().equals("DOM-05") && converted.stream().flatMap(name -> after.facts().nodes().find(name).stream())
+                .anyMatch(node -> node.kind() == Node.Kind.GUEST && error.subjects().contains(node.element()));
     }
 
     private void compare(Draft before, Draft after, Resource service, List<String> changed) {
