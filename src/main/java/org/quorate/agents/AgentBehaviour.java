@@ -153,6 +153,15 @@ public final class AgentBehaviour {
         return applying(verb).flatMap(each -> each.words().stream()).toList();
     }
 
+    /// The parameters that contain names of nodes. Unless the catalogue lists them, they are those of its replicas and peers.
+    public List<String> nodeLists() {
+        if (!description.all(Verb.LISTS_NODES).isEmpty()) {
+            return words(Verb.LISTS_NODES);
+        }
+        return Stream.concat(words(Verb.REPLICAS).stream(), words(Verb.PEERS).stream()).filter(word -> word.matches("\\{[\\w-]+}"))
+                .map(word -> word.substring(1, word.length() - 1)).toList();
+    }
+
     /// The systemd units that would start its program outside the cluster.
     public List<String> replacedUnits() {
         return applying(Verb.REPLACES).flatMap(each -> each.wordsWithGroups(values).stream()).distinct().toList();

@@ -28,6 +28,8 @@ public enum Verb {
     REPLICAS(1),
     /// the address that must list each node where the resource starts
     PEERS(1),
+    /// the parameters that contain names of nodes; only in the built-in catalogue
+    LISTS_NODES(1),
     /// the milliseconds that each stop waits
     WAITS(1),
     /// the seconds that an action needs, with `about` before an estimate; only in the built-in catalogue
@@ -132,7 +134,7 @@ public enum Verb {
         Set<Verb> builtIn =
                 EnumSet.of(TAKES, TARGET_LIST, SNMP, WRITES, WRITES_SHARE, ROUTES, DETECTS, UNMOUNTS, REPLACES, CALLS, IMPORTS, PUBLISHES,
                         LOOKS_UP,
-                        PROBED_FROM, MEASURES, USUAL_PORTS, TIMING, OFFERED, LEASE, AWAITS_LEASE, READS_ON);
+                        PROBED_FROM, MEASURES, USUAL_PORTS, TIMING, OFFERED, LEASE, AWAITS_LEASE, READS_ON, LISTS_NODES);
         return Stream.of(values()).filter(verb -> !builtIn.contains(verb)).map(Identifiers::of).toList();
     }
 }

@@ -20,7 +20,6 @@ import org.quorate.model.Machine;
 import org.quorate.model.Primitive;
 import org.quorate.model.edit.Assumed;
 import org.quorate.model.edit.Edit;
-import org.quorate.model.edit.Renaming;
 import org.quorate.text.Names;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -97,7 +96,7 @@ final class RenameCommand implements Callable<Integer> {
         if (facts.nodes().find(name).isPresent() || facts.resources().exists(name)) {
             throw new Refusal("A node or resource is already named %s. Choose another name.".formatted(name));
         }
-        return Renaming.guestNode(vm.id(), name);
+        return offered(Naming.ofGuestNode(design, vm.id(), old, name));
     }
 
     private void requireClusterName() throws Refusal {
@@ -110,9 +109,13 @@ final class RenameCommand implements Callable<Integer> {
         if (element instanceof ClusterElement || element instanceof Machine) {
             requireClusterName();
         }
-        return switch (Naming.deployed(design, element.id(), name)) {
+        return offered(Naming.deployed(design, element.id(), name));
+    }
+
+    private static Edit offered(Verdict verdict) throws Refusal {
+        return switch (verdict) {
             case Verdict.Offers offers -> offers.best().edit();
-            case Verdict.Refusal(String reason) -> throw new Refusal(reason + ". Choose another name.");
+            case Verdict.Refusal(String reason) -> throw new Refusal(reason + ".");
         };
     }
 

@@ -3,6 +3,7 @@ package org.quorate.model;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.RecordComponent;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
@@ -63,11 +64,31 @@ public final class Components {
     public static <T> T replaced(T value, UnaryOperator<Object> change) {
         Object rebuilt = switch (value) {
             case Record record -> map(record, (_, inner) -> replaced(inner, change));
-            case List<?> list -> list.stream().map(inner -> replaced(inner, change)).toList();
+            case List<?> list when !list.isEmpty() -> list.stream().map(inner -> replaced(inner, change)).toList();
             case Optional<?> optional -> optional.map(inner -> replaced(inner, change));
             default -> value;
         };
         return (T) change.apply(rebuilt);
+    }
+
+    /// Returns the records in a value and in its records, lists and optionals, the outermost first.
+    public static List<Record> records(Object value) {
+        List<Record> records = new ArrayList<>();
+        addRecords(value, records);
+        return records;
+    }
+
+    private static void addRecords(Object value, List<Record> records) {
+        if (value instanceof Record record) {
+            records.add(record);
+            for (RecordComponent component : OF_TYPE.get(record.getClass())) {
+                addRecords(get(record, component), records);
+            }
+        } else if (value instanceof List<?> list) {
+            list.forEach(inner -> addRecords(inner, records));
+        } else if (value instanceof Optional<?> optional) {
+            optional.ifPresent(inner -> addRecords(inner, records));
+        }
     }
 
     /// Whether a value passes a test, or any value inside its records, collections, maps and optionals does. Ids are left out.

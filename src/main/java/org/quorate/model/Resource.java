@@ -12,4 +12,14 @@ public sealed interface Resource extends ClusterElement permits Primitive, Group
     Resource withInstanceAttributes(List<NvSet> newInstanceAttributes);
 
     Resource withMetaAttributes(List<NvSet> newMetaAttributes);
+
+    /// Returns the names of the resources directly inside it.
+    default List<String> children() {
+        return switch (this) {
+            case Group group -> group.members();
+            case Clone clone -> List.of(clone.child());
+            case Bundle bundle -> bundle.child().stream().toList();
+            case Primitive _ -> List.of();
+        };
+    }
 }

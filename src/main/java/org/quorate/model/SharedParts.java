@@ -27,31 +27,9 @@ final class SharedParts {
 
     SharedParts(Topology topology) {
         Components.contains(List.of(topology.cluster(), topology.all(ClusterElement.class).toList()), part -> {
-            id(part).ifPresent(id -> parts.putIfAbsent(new Key(part.getClass(), id), part));
+            InnerIds.id(part).ifPresent(id -> parts.putIfAbsent(new Key(part.getClass(), id), part));
             return false;
         });
-    }
-
-    private static Optional<String> id(Object part) {
-        return switch (part) {
-            case NvSet set -> set.id();
-            case Nv pair -> pair.id();
-            case CibRule rule -> rule.id();
-            case Operations operations -> operations.id();
-            case ResourceSet set -> set.id();
-            default -> Optional.empty();
-        };
-    }
-
-    private static Optional<String> reference(Object part) {
-        return switch (part) {
-            case NvSet set -> set.reference();
-            case Nv(_, Value.Shared(String pair), _) -> Optional.of(pair);
-            case CibRule rule -> rule.reference();
-            case Operations operations -> operations.reference();
-            case ResourceSet set -> set.reference();
-            default -> Optional.empty();
-        };
     }
 
     /// Whether an object contains a reference. This is asked after every edit, so it uses no reflection.
@@ -114,7 +92,7 @@ final class SharedParts {
 
         /// A reference that closes a loop stays a reference.
         Object follow(Object part) {
-            Key key = reference(part).map(id -> new Key(part.getClass(), id)).orElse(null);
+            Key key = InnerIds.reference(part).map(id -> new Key(part.getClass(), id)).orElse(null);
             Object target = key == null ? null : parts.get(key);
             if (key == null || target == null || isTooLong() || !enclosing.add(key)) {
                 return part;

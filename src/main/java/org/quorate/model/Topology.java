@@ -1,7 +1,9 @@
 package org.quorate.model;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /// The meaning of a design, without its picture: rules, analysis, simulation and export read this and nothing else.
@@ -34,6 +36,17 @@ public record Topology(Elements elements, Cluster cluster, Intentions intentions
 
     public Topology withCluster(Cluster newCluster) {
         return new Topology(elements, newCluster, intentions, ownAgents, target);
+    }
+
+    /// Returns the cluster's settings and its objects, which together contain every part of the CIB.
+    public List<Object> configuration() {
+        return Stream.<Object>concat(Stream.of(cluster), all(ClusterElement.class)).toList();
+    }
+
+    /// Applies a function to each part of the [#configuration], at any depth.
+    public Topology withParts(UnaryOperator<Object> change) {
+        Topology changed = withCluster(Components.replaced(cluster, change));
+        return changed.withElements(elements.with(Components.replaced(all(ClusterElement.class).toList(), change)));
     }
 
     public <E extends Element> Stream<E> all(Class<E> type) {

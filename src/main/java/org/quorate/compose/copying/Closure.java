@@ -53,6 +53,10 @@ final class Closure {
         design.topology().fenceDevices().filter(device -> fencesOnly(device, all) && !needsOther(device, all) || switchesOneOf(device, all)).map(Element::id).forEach(all::add);
         Set<String> resources = design.topology().elements().stream().filter(element -> element instanceof Resource || element instanceof Template)
                 .filter(element -> all.contains(element.id())).map(Element::name).collect(Collectors.toSet());
+        // Pacemaker refuses a constraint on a template without primitives.
+        List<ElementId> used = templates(all);
+        design.topology().all(Template.class).filter(template -> !used.contains(template.id()))
+                .forEach(unused -> resources.remove(unused.name()));
         design.topology().all(Tag.class).filter(tag -> all.contains(tag.id()) || !tag.references().isEmpty() && resources.containsAll(tag.references())).forEach(tag -> {
             all.add(tag.id());
             resources.add(tag.name());
@@ -161,7 +165,11 @@ final class Closure {
 
     private boolean isAmong(Element element, Set<ElementId> ids, Set<String> resources) {
         return switch (element) {
-            case Constraint constraint -> !constraint.resources().isEmpty() && resources.containsAll(constraint.resources());
+            case Constraint constraint -> {
+                // includes the members of shared sets
+                List<String> named = facts.topology().find(constraint.id(), Constraint.class).orElse(constraint).resources();
+                yield !named.isEmpty() && resources.containsAll(named);
+            }
             case FencingLevel level -> level.devices().stream().allMatch(device -> resources.contains(device) || device.equals(Fencing.WATCHDOG))
                     && level.target() instanceof FencingLevel.NodeTarget(String node)
                     && isAmong(node, ids);

@@ -25,6 +25,7 @@ import org.quorate.compose.naming.CopyNames;
 import org.quorate.compose.naming.Naming;
 import org.quorate.fencing.DeviceParameters;
 import org.quorate.fencing.FenceTargets;
+import org.quorate.model.Constraint;
 import org.quorate.model.Design;
 import org.quorate.model.Diagram.Point;
 import org.quorate.model.Diagram.Spot;
@@ -41,6 +42,7 @@ import org.quorate.model.Pdu;
 import org.quorate.model.PowerFeed;
 import org.quorate.model.Primitive;
 import org.quorate.model.QuorumDevice;
+import org.quorate.model.Resolution;
 import org.quorate.model.Site;
 import org.quorate.model.Template;
 import org.quorate.model.Topology;
@@ -50,7 +52,7 @@ import org.quorate.model.edit.Renaming;
 import org.quorate.text.Count;
 
 /// Copies of elements: with all that is inside of them and all constraints among them, under new names and ids, with the
-/// addresses and numbers that come next where theirs are taken. References to what is not copied stay.
+/// addresses and numbers that come next where theirs are taken. References to what is not copied stay, but shared parts are copied too.
 public final class Copying {
 
     /// distance of a copy from its original
@@ -101,7 +103,8 @@ public final class Copying {
                 .map(element -> closure.within(element, all)).toList();
         Map<ElementId, Spot> spots = new LinkedHashMap<>();
         all.forEach(id -> design.diagram().spot(id).ifPresent(spot -> spots.put(id, spot)));
-        return Design.EMPTY.withTopology(Design.EMPTY.topology().withElements(Elements.of(elements)))
+        List<Element> complete = new Resolution(design.topology()).writtenOut(elements);
+        return Design.EMPTY.withTopology(Design.EMPTY.topology().withElements(Elements.of(complete)))
                 .withDiagram(Design.EMPTY.diagram().with(spots));
     }
 
@@ -119,8 +122,11 @@ public final class Copying {
         }
         Fresh fresh = new Fresh(design, spared);
         fresh.reserveNumbers(fitting.topology());
+        PreservedIds preserved = new PreservedIds(design.topology());
+        fresh.reserve(preserved.taken());
         Map<String, String> names = new CopyNames(fitting, fresh).all();
-        Design renamed = renamed(fitting, names);
+        Design named = renamed(fitting, names);
+        Design renamed = named.withTopology(preserved.freeIn(named.topology()));
         renamed.topology().elements().forEach(element -> ids.put(element.id(), fresh.id(element.getClass(), element.name())));
         Transcript transcript = new Transcript(design.topology(), renamed.topology(), ids, names, fresh);
         List<Element> copies = Removal.withoutDangling(renamed.topology().elements().stream().map(transcript::of).toList(),
@@ -226,8 +232,15 @@ public final class Copying {
                     && Stream.of(design, clip).flatMap(Copying::watchdogs).findAny().isEmpty();
             case Template template -> clip.topology().all(Primitive.class).anyMatch(primitive -> primitive.template().equals(Optional.of(template.name())))
                     && design.topology().all(Template.class).anyMatch(other -> other.name().equals(template.name()));
+            // it already applies to the copies, and a second one would double its score
+            case Constraint constraint when design.topology().elements().contains(constraint.id()) -> !constraint.resources().isEmpty()
+                    && constraint.resources().stream().allMatch(name -> isSpareTemplate(name, design, clip));
             default -> false;
         };
+    }
+
+    private static boolean isSpareTemplate(String name, Design design, Design clip) {
+        return clip.topology().named(Template.class, name).filter(template -> isSpare(template, design, clip)).isPresent();
     }
 
     /// Whether the device of a copied node would keep the port, key or address of the original. The copy of a BMC or PDU device loses its

@@ -17,10 +17,7 @@ import org.quorate.compose.Addresses;
 import org.quorate.compose.Fresh;
 import org.quorate.compose.drop.NewMachine;
 import org.quorate.compose.naming.CopyNames;
-import org.quorate.model.AclRole;
-import org.quorate.model.Alert;
 import org.quorate.model.Bundle;
-import org.quorate.model.CibRule;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Components;
 import org.quorate.model.Element;
@@ -30,13 +27,11 @@ import org.quorate.model.Machine;
 import org.quorate.model.ManagementController;
 import org.quorate.model.Nv;
 import org.quorate.model.NvSet;
-import org.quorate.model.Operation;
-import org.quorate.model.Operations;
 import org.quorate.model.Pdu;
 import org.quorate.model.Port;
 import org.quorate.model.PowerSupply;
 import org.quorate.model.Primitive;
-import org.quorate.model.ResourceSet;
+import org.quorate.model.Resolution;
 import org.quorate.model.Topology;
 import org.quorate.model.Value;
 import org.quorate.model.VirtualMachine;
@@ -44,12 +39,6 @@ import org.quorate.model.VirtualMachine;
 /// Writes elements anew under other ids. What must not occur twice in a design gets the next value (addresses, node ids) or
 /// is left to be made (ids of the CIB's inner objects, outlets, devices, disks and mount points). What is free in the design stays.
 final class Transcript {
-
-    /// what has a CIB id of its own within an element
-    private static final Set<Class<? extends Record>> CIB_PARTS = Set.of(NvSet.class, Nv.class, Operations.class, Operation.class, CibRule.class,
-            CibRule.NodeExpression.class, CibRule.DateExpression.class, CibRule.TimeParts.class, CibRule.ResourceExpression.class,
-            CibRule.OperationExpression.class, ResourceSet.class, Bundle.PortMapping.class, Bundle.Storage.class, Bundle.StorageMapping.class,
-            AclRole.Permission.class, Alert.Recipient.class, Alert.SelectedAttribute.class);
 
     private static final Pattern DOMAIN_FILE = Pattern.compile("[^/]+(?=\\.xml$)");
 
@@ -73,7 +62,7 @@ final class Transcript {
     }
 
     Element of(Element element) {
-        return renumbered((Element) written(element));
+        return renumbered((Element) written(Resolution.withoutIds(element)));
     }
 
     /// a value with all ids in it replaced, whatever record it is part of
@@ -82,8 +71,7 @@ final class Transcript {
             case ElementId id -> ids.getOrDefault(id, id);
             case Optional<?> optional -> optional.map(this::written);
             case List<?> list -> list.stream().map(this::written).toList();
-            case Bundle.ContainerNetwork network -> components(network.withId(Optional.empty()).withOptions(moved(network.options())));
-            case Record record when CIB_PARTS.contains(record.getClass()) -> components(Components.with(record, "id", Optional.empty()));
+            case Bundle.ContainerNetwork network -> components(network.withOptions(moved(network.options())));
             case PowerSupply supply when !keepsOutlet(supply) -> components(new PowerSupply(supply.source(), Optional.empty()));
             case Pdu pdu -> components(Components.with(Components.with(pdu, "address", ifFree(pdu.address())), "port", pdu.port().map(this::ifFree)));
             case Port port -> components(new Port(port.network(), port.through(), next(port.address())));

@@ -10,7 +10,6 @@ import org.quorate.compose.naming.Naming;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.Primitive;
-import org.quorate.model.edit.Renaming;
 
 /// Renames the machines of existing rows, with their nodes and everything that is named after them.
 final class RowNames {
@@ -35,13 +34,10 @@ final class RowNames {
         ElementId id = row.target().orElseThrow();
         try {
             String name = CellValues.text(row.text(MachineField.NAME)).orElseThrow(() -> new IllegalArgumentException("Enter a name."));
-            if (design.topology().find(id, Primitive.class).flatMap(Primitive::guestNode).isPresent()) {
-                design = Renaming.guestNode(id, name).apply(design);
-            } else {
-                Verdict verdict = Naming.of(design, id, name);
-                CellValues.require(!verdict.choices().isEmpty(), verdict.sentence() + ".");
-                design = verdict.choices().getFirst().edit().apply(design);
-            }
+            Optional<String> guest = design.topology().find(id, Primitive.class).flatMap(Primitive::guestNode);
+            Verdict verdict = guest.isPresent() ? Naming.ofGuestNode(design, id, guest.get(), name) : Naming.of(design, id, name);
+            CellValues.require(!verdict.choices().isEmpty(), verdict.sentence() + ".");
+            design = verdict.choices().getFirst().edit().apply(design);
             refusals.remove(index);
         } catch (IllegalArgumentException invalid) {
             refusals.put(index, String.valueOf(invalid.getMessage()));

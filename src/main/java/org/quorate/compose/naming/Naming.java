@@ -33,6 +33,8 @@ import org.quorate.model.edit.Assumed;
 import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.Edit;
 import org.quorate.model.edit.Renaming;
+import org.quorate.text.Count;
+import org.quorate.text.Names;
 
 /// What it means to give an element another name. A machine and the node on it that have one name get the new one together:
 /// for the user they are one thing.
@@ -75,11 +77,35 @@ public final class Naming {
         Optional<Element> clash = design.topology().elements().stream()
                 .filter(other -> !together.contains(other.id()) && clashes(element, other, name)).findFirst();
         if (clash.isPresent()) {
-            return Verdict.refused("The name " + name + " is already in use");
+            return inUse(name);
         }
         Edit renaming = edit(design, together, element.name(), name, asOne);
         Edit completed = isDeployed ? renaming : GeneratedValues.following(design, withParents(design, renaming, element, name));
-        return Verdict.of(new Offer(element.name() + " is renamed to " + name, withDomainFiles(design, withConstraints(completed)), List.of(id)));
+        Edit whole = withConstraints(completed);
+        Design after = whole.apply(design);
+        return unlessBroken(design, after, element.name(), name, whole.assuming(DomainFiles.kept(design, after)), id);
+    }
+
+    /// For a guest node alone, which is no object of its own.
+    public static Verdict ofGuestNode(Design design, ElementId vmResource, String old, String name) {
+        Edit renaming = Renaming.guestNode(vmResource, name);
+        return unlessBroken(design, renaming.apply(design), old, name, renaming, vmResource);
+    }
+
+    private static Verdict unlessBroken(Design before, Design after, String old, String name, Edit renaming, ElementId id) {
+        BrokenReferences references = new BrokenReferences(Facts.of(before.topology()), Facts.of(after.topology()));
+        Optional<String> taken = references.takenId();
+        if (taken.isPresent()) {
+            return inUse(taken.get());
+        }
+        List<String> broken = references.all();
+        return broken.isEmpty() ? Verdict.of(new Offer(old + " is renamed to " + name, renaming, List.of(id)))
+                : Verdict.refused("Renaming %s to %s would change the meaning of %s. Edit %s first"
+                        .formatted(old, name, Names.listed(broken, 3), Count.form(broken.size(), "that reference", "those references")));
+    }
+
+    private static Verdict inUse(String name) {
+        return Verdict.refused("The name " + name + " is already in use");
     }
 
     /// `web-group` and `web-group-clone` are named after `web`.
@@ -101,10 +127,6 @@ public final class Naming {
             default -> Optional.empty();
         };
         return suffix.filter(each -> parent.name().equals(child + each));
-    }
-
-    private static Edit withDomainFiles(Design design, Edit renaming) {
-        return renaming.assuming(DomainFiles.kept(design, renaming.apply(design)));
     }
 
     /// the element, and what has its name because it is the same thing in the cluster

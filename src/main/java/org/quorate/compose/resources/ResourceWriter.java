@@ -27,7 +27,6 @@ import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 import org.quorate.model.edit.Edit;
-import org.quorate.model.edit.Renaming;
 
 /// Applies the values of one paste to the resources. All resources are replaced at once; only renaming needs a pass each.
 final class ResourceWriter {
@@ -42,8 +41,11 @@ final class ResourceWriter {
     private final Set<ElementId> ids;
     private final List<Resource> changed = new ArrayList<>();
     private final Map<ElementId, Value> renamed = new LinkedHashMap<>();
-    private final List<Edit> renamedGuests = new ArrayList<>();
+    private final List<GuestName> renamedGuests = new ArrayList<>();
     private final List<Rejection> rejected = new ArrayList<>();
+
+    private record GuestName(ElementId resource, String old, String name, Value cell) {
+    }
 
     ResourceWriter(Design design, List<Resource> rows, List<ResourceColumn> columns) {
         this.design = design;
@@ -60,8 +62,8 @@ final class ResourceWriter {
                         .ifPresent(resource -> writeRow(resource, row >= rows.size(), cells)));
         Design after = changed.isEmpty() ? design
                 : Consequences.ofAgents(Edit.put("", changed)).apply(design);
-        for (Edit renaming : renamedGuests) {
-            after = renaming.apply(after);
+        for (GuestName guest : renamedGuests) {
+            after = applied(Naming.ofGuestNode(after, guest.resource(), guest.old(), guest.name()), after, guest.cell());
         }
         for (Map.Entry<ElementId, Value> name : renamed.entrySet()) {
             after = rename(after, name.getKey(), name.getValue());
@@ -124,18 +126,19 @@ final class ResourceWriter {
             }
         }
         if (isNew || !resource.equals(shown)) {
-            changed.add(keepingGuestName(shown, resource));
+            changed.add(keepingGuestName(shown, resource, cells));
         }
     }
 
     /// Constraints and fence devices follow a guest node to its new name, so that is a step of its own.
-    private Resource keepingGuestName(Resource shown, Resource resource) {
+    private Resource keepingGuestName(Resource shown, Resource resource, List<Value> cells) {
         Optional<String> before = NvSet.text(shown.metaAttributes(), GUEST_NODE);
         Optional<String> after = NvSet.text(resource.metaAttributes(), GUEST_NODE);
         if (!(resource instanceof Primitive) || before.isEmpty() || after.isEmpty() || before.equals(after)) {
             return resource;
         }
-        renamedGuests.add(Renaming.guestNode(resource.id(), after.get()));
+        Value cell = cells.stream().filter(value -> value.text().contains(after.get())).findFirst().orElse(cells.getFirst());
+        renamedGuests.add(new GuestName(resource.id(), before.get(), after.get(), cell));
         return resource.withMetaAttributes(Pairs.with(resource.metaAttributes(), GUEST_NODE, before));
     }
 
@@ -147,11 +150,14 @@ final class ResourceWriter {
             reject(name, NAME_FORM);
             return before;
         }
-        Verdict verdict = Naming.of(before, id, name.text());
+        return applied(Naming.of(before, id, name.text()), before, name);
+    }
+
+    private Design applied(Verdict verdict, Design before, Value cell) {
         if (verdict instanceof Verdict.Offers offers) {
             return offers.best().edit().apply(before);
         }
-        reject(name, verdict.sentence() + ".");
+        reject(cell, verdict.sentence() + ".");
         return before;
     }
 

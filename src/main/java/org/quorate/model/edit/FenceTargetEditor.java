@@ -3,6 +3,7 @@ package org.quorate.model.edit;
 import java.util.ServiceLoader;
 import java.util.Set;
 import org.quorate.model.Primitive;
+import org.quorate.model.Topology;
 
 /// Updates a fence device when nodes are renamed, deleted or restored.
 ///
@@ -12,7 +13,10 @@ public interface FenceTargetEditor {
     FenceTargetEditor INSTANCE =
             ServiceLoader.load(FenceTargetEditor.class, FenceTargetEditor.class.getClassLoader()).findFirst().orElseThrow();
 
-    Primitive renamed(Primitive device, String old, String name);
+    /// Also renames the node in the lists of other agents, such as pgsql's `node_list`.
+    ///
+    /// @param topology has the user's descriptions of agents
+    Primitive renamed(Topology topology, Primitive resource, String old, String name);
 
     /// Whether the device has no target without these nodes.
     boolean targetsOnly(Primitive device, Set<String> nodes);

@@ -8,14 +8,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.quorate.model.Bundle;
-import org.quorate.model.Clone;
 import org.quorate.model.Components;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Elements;
-import org.quorate.model.Group;
 import org.quorate.model.Names;
 import org.quorate.model.PhysicalElement;
 import org.quorate.model.Resource;
@@ -68,9 +65,7 @@ final class GoalReferences {
             return List.of(name);
         }
         List<String> members = switch (named.get()) {
-            case Group group -> group.members();
-            case Clone clone -> List.of(clone.child());
-            case Bundle bundle -> bundle.child().stream().toList();
+            case Resource resource -> resource.children();
             case Tag tag -> tag.references();
             default -> List.of();
         };

@@ -1,8 +1,10 @@
 package org.quorate.model.edit;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -23,6 +25,7 @@ import org.quorate.model.Elements;
 import org.quorate.model.FencingLevel;
 import org.quorate.model.Group;
 import org.quorate.model.Host;
+import org.quorate.model.InnerIds;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.ManagementController;
 import org.quorate.model.Network;
@@ -35,6 +38,7 @@ import org.quorate.model.Primitive;
 import org.quorate.model.QuorumDevice;
 import org.quorate.model.Rack;
 import org.quorate.model.RemoteNodeEntry;
+import org.quorate.model.Resolution;
 import org.quorate.model.Resource;
 import org.quorate.model.ResourceSet;
 import org.quorate.model.Scenario;
@@ -59,12 +63,17 @@ public final class References {
     /// all CIB ids of whatever goes, for tags
     private final Set<String> cibIds = new HashSet<>();
     private final Topology topology;
+    /// The resource sets that constraints can share, by id.
+    private final Map<String, ResourceSet> sharedSets = new HashMap<>();
     private final StoredDevices devices;
 
     private References(Predicate<ElementId> lost, Elements elements) {
         this.lost = lost;
         topology = Topology.EMPTY.withElements(elements);
         devices = new StoredDevices(elements);
+        for (ResourceSet set : elements.of(Constraint.class).flatMap(constraint -> constraint.resourceSets().stream()).toList()) {
+            set.id().ifPresent(id -> sharedSets.putIfAbsent(id, set));
+        }
     }
 
     static References to(Elements elements, Set<ElementId> ids) {
@@ -88,7 +97,11 @@ public final class References {
         if (element instanceof Resource || element instanceof Template || element instanceof Tag) {
             resources.add(element.name());
         }
-        if (!(element instanceof ClusterNode) && element instanceof ClusterElement) {
+        if (element instanceof ClusterElement) {
+            cibIds.addAll(InnerIds.in(element));
+        }
+        if (!(element instanceof ClusterNode || element instanceof RemoteNodeEntry || element instanceof AclTarget)
+                && element instanceof ClusterElement) {
             cibIds.add(element.name());
         }
         if (element instanceof AclRole) {
@@ -115,6 +128,7 @@ public final class References {
             case ClusterNode node -> node.machine().filter(lost).isPresent();
             case RemoteNodeEntry entry -> nodes.contains(entry.name());
             case Primitive primitive -> primitive.machine().filter(lost).isPresent() || primitive.template().filter(resources::contains).isPresent()
+                    || primitive.meta(Renaming.CONTAINER).filter(resources::contains).isPresent()
                     || devices.effective(primitive).filter(device -> isIdle(device) || losesItsPdu(device)).isPresent();
             case Group group -> !group.members().isEmpty() && resources.containsAll(group.members());
             case Clone clone -> resources.contains(clone.child());
@@ -152,10 +166,9 @@ public final class References {
 
     /// a constraint with sets can be without one resource, but not without all
     private boolean isFatalFor(Constraint constraint) {
-        List<String> named = constraint.resources();
-        boolean bySets = !constraint.resourceSets().isEmpty();
-        boolean resource = bySets ? !named.isEmpty() && resources.containsAll(named)
-                && constraint.resourceSets().stream().noneMatch(set -> set.reference().isPresent()) : named.stream().anyMatch(resources::contains);
+        List<ResourceSet> sets = constraint.resourceSets();
+        boolean resource = sets.isEmpty() ? constraint.resources().stream().anyMatch(resources::contains)
+                : sets.stream().allMatch(this::isEmptied);
         boolean node = constraint instanceof LocationConstraint location
                 && location.place() instanceof LocationConstraint.OnNode onNode && nodes.contains(onNode.node());
         return resource || node;
@@ -196,7 +209,8 @@ public final class References {
             case Tag tag -> tag.withReferences(without(tag.references(), cibIds));
             case AclTarget user -> user.withRoles(without(user.roles(), roles));
             case AclGroup group -> group.withRoles(without(group.roles(), roles));
-            case Site _, Network _, ClusterNode _, RemoteNodeEntry _, Bundle _, AclRole _, Alert _, Unmodelled _, Note _ -> element;
+            case AclRole role -> withoutLostPermissions(role);
+            case Site _, Network _, ClusterNode _, RemoteNodeEntry _, Bundle _, Alert _, Unmodelled _, Note _ -> element;
         };
     }
 
@@ -217,8 +231,29 @@ public final class References {
 
     /// a set that becomes empty goes
     private List<ResourceSet> keptSets(List<ResourceSet> sets) {
-        return sets.stream().filter(set -> set.resources().isEmpty() || !resources.containsAll(set.resources()))
-                .map(set -> set.withResources(keptNames(set.resources()))).toList();
+        return sets.stream().filter(set -> !isEmptied(set)).map(set -> set.withResources(keptNames(set.resources()))).toList();
+    }
+
+    private boolean isEmptied(ResourceSet set) {
+        List<String> members = set.reference().map(sharedSets::get).orElse(set).resources();
+        return !members.isEmpty() && resources.containsAll(members);
+    }
+
+    /// A permission on a group, clone or bundle also covers its members, so those that stay get one each.
+    private AclRole withoutLostPermissions(AclRole role) {
+        List<AclRole.Permission> kept = new ArrayList<>();
+        for (AclRole.Permission permission : role.permissions()) {
+            String target = permission.reference().filter(cibIds::contains).orElse(null);
+            if (target == null) {
+                kept.add(permission);
+            } else if (topology.named(Resource.class, target).isPresent()) {
+                Elements elements = topology.elements();
+                Elements left = elements.without(elements.ids().stream().filter(lost).toList());
+                GoalReferences.heirs(target, elements, left, new HashSet<>())
+                        .forEach(heir -> kept.add(Resolution.withoutIds(permission).withReference(Optional.of(heir))));
+            }
+        }
+        return role.withPermissions(kept);
     }
 
     private Optional<ElementId> kept(Optional<ElementId> id) {

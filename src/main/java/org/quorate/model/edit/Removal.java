@@ -1,6 +1,5 @@
 package org.quorate.model.edit;
 
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -12,9 +11,11 @@ import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Elements;
+import org.quorate.model.Resolution;
 import org.quorate.model.Topology;
 
 /// Taking elements out of a design, together with what cannot be without them, and with every reference to them.
+/// Objects that shared a part with them get a copy of that part.
 public final class Removal {
 
     private Removal() {
@@ -63,13 +64,9 @@ public final class Removal {
         Set<ElementId> gone = closure(design, ids);
         Elements elements = design.topology().elements();
         References lost = References.to(elements, gone);
-        List<Element> rest = new ArrayList<>();
-        for (Element element : elements) {
-            if (!gone.contains(element.id())) {
-                rest.add(lost.droppedFrom(element));
-            }
-        }
-        Design after = design.withTopology(design.topology().withElements(Elements.of(rest)).withCluster(lost.droppedFrom(design.topology().cluster())))
+        Topology left = new Resolution(design.topology()).keptIn(design.topology().withElements(elements.without(gone)));
+        List<Element> rest = left.elements().stream().map(lost::droppedFrom).toList();
+        Design after = design.withTopology(left.withElements(Elements.of(rest)).withCluster(lost.droppedFrom(left.cluster())))
                 .withDiagram(design.diagram().without(gone)).withScenarios(lost.kept(design.scenarios(), elements));
         return GoalReferences.removed(elements, TaskReferences.removed(elements, after));
     }

@@ -9,7 +9,6 @@ import org.quorate.model.AclRole;
 import org.quorate.model.AclTarget;
 import org.quorate.model.Alert;
 import org.quorate.model.Bundle;
-import org.quorate.model.CibRule;
 import org.quorate.model.Clone;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Components;
@@ -24,9 +23,7 @@ import org.quorate.model.LocationConstraint;
 import org.quorate.model.Names;
 import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
-import org.quorate.model.RemoteNodeEntry;
 import org.quorate.model.Resource;
-import org.quorate.model.Score;
 import org.quorate.model.Tag;
 import org.quorate.model.Template;
 import org.quorate.model.Topology;
@@ -34,10 +31,13 @@ import org.quorate.model.Value;
 
 /// Giving an element another name wherever it is spoken of.
 ///
-/// A resource's name stands in groups, clones, bundles, constraints, tags, ACLs and fencing levels, a template's in primitives and constraints; a node's name in location constraints and
-/// their `#uname` expressions, fencing levels, node entries, and in fence devices' targets.
+/// A resource's name stands in groups, clones, bundles, constraints, tags, ACLs and fencing levels, a template's in primitives
+/// and constraints. [NodeRenaming] replaces the name of a node, and [Selectors] adapts patterns and XPaths.
 /// Scenarios speak of anything by its name. The resource of a remote node has the node's name, so renaming it does both.
 public final class Renaming {
+
+    /// The meta attribute that names the resource in which another one runs.
+    public static final String CONTAINER = "container";
 
     private Renaming() {
     }
@@ -52,9 +52,13 @@ public final class Renaming {
         String old = element.name();
         Elements renamed = elements.with(withName(element, name));
         if (element instanceof Resource || element instanceof Template || element instanceof Tag) {
-            renamed = mapped(renamed, each -> resourceRenamed(each, old, name));
+            renamed = mapped(renamed, each -> containerRenamed(resourceRenamed(each, old, name), old, name));
         }
-        if (element instanceof Constraint || element instanceof AclRole || element instanceof Alert) {
+        if (element instanceof Resource && elements.of(Resource.class).noneMatch(parent -> parent.children().contains(old))) {
+            renamed = mapped(renamed, each -> patternRenamed(each, old, name));
+        }
+        if (element instanceof Constraint || element instanceof AclRole || element instanceof Alert
+                || element instanceof FencingLevel || element instanceof AclGroup) {
             renamed = mapped(renamed, each -> cibIdRenamed(each, old, name));
         }
         if (element instanceof AclRole) {
@@ -63,10 +67,11 @@ public final class Renaming {
         boolean node = element instanceof ClusterNode
                 || element instanceof Primitive primitive && design.topology().isRemoteConnection(primitive)
                 && !isOfAnother(design.topology(), id, old);
-        if (node) {
-            renamed = nodeRenamedInAll(renamed, old, name);
+        Topology topology = design.topology().withElements(renamed);
+        if (element instanceof Bundle bundle) {
+            topology = NodeRenaming.ofReplicas(topology, bundle, name);
         }
-        Design after = inScenarios(design, old, name).withTopology(design.topology().withElements(renamed));
+        Design after = inScenarios(design, old, name).withTopology(node ? new NodeRenaming(old, name).in(topology) : topology);
         return GoalReferences.renamed(elements, TaskReferences.renamed(after, element, name), element, name);
     }
 
@@ -98,11 +103,12 @@ public final class Renaming {
                 return design;
             }
             boolean shared = isOfAnother(design.topology(), vmResource, old.get());
-            Elements renamed = shared ? elements : nodeRenamedInAll(elements, old.get(), name);
+            Topology renamed = shared ? design.topology() : new NodeRenaming(old.get(), name).in(design.topology());
             Primitive primitive = renamed.find(vmResource, Primitive.class).orElseThrow();
             Primitive changed = primitive.withMetaAttributes(
                     NvSet.with(primitive.metaAttributes(), "remote-node", Optional.of(Value.of(name))));
-            return (shared ? design : inScenarios(design, old.get(), name)).withTopology(design.topology().withElements(renamed.with(changed)));
+            return (shared ? design : inScenarios(design, old.get(), name))
+                    .withTopology(renamed.withElements(renamed.elements().with(changed)));
         });
     }
 
@@ -121,8 +127,6 @@ public final class Renaming {
         return switch (element) {
             case Primitive primitive when primitive.template().equals(Optional.of(old)) -> primitive.withTemplate(Optional.of(name));
             case Bundle bundle -> bundle.withChild(bundle.child().map(swap));
-            case LocationConstraint location when location.subject() instanceof LocationConstraint.Pattern(String regex) ->
-                    location.withSubject(new LocationConstraint.Pattern(listRenamed(regex, swap)));
             case Constraint constraint -> constraint.speakingOf(swap);
             case Tag _, AclRole _ -> cibIdRenamed(element, old, name);
             case Group group -> group.withMembers(group.members().stream().map(swap).toList());
@@ -132,10 +136,20 @@ public final class Renaming {
         };
     }
 
-    /// A pattern that is a list of whole names, `^(web|db)$`; any other may mean more than one resource by a word, and stays.
-    private static String listRenamed(String regex, UnaryOperator<String> swap) {
-        return !regex.matches("!?\\^(\\([\\w|-]+\\)|[\\w-]+)\\$") ? regex : java.util.regex.Pattern.compile("[\\w-]+").matcher(regex)
-                .replaceAll(word -> java.util.regex.Matcher.quoteReplacement(swap.apply(word.group())));
+    private static Element containerRenamed(Element element, String old, String name) {
+        List<NvSet> meta = switch (element) {
+            case Resource resource -> resource.metaAttributes();
+            case Template template -> template.metaAttributes();
+            default -> List.of();
+        };
+        return !NvSet.text(meta, CONTAINER).equals(Optional.of(old)) ? element
+                : (Element) Components.with((Record) element, "metaAttributes", NvSet.with(meta, CONTAINER, Optional.of(Value.of(name))));
+    }
+
+    /// Patterns apply only to resources that are in no other one.
+    private static Element patternRenamed(Element element, String old, String name) {
+        return element instanceof LocationConstraint location && location.subject() instanceof LocationConstraint.Pattern(String regex)
+                ? location.withSubject(new LocationConstraint.Pattern(Selectors.inResourcePattern(regex, old, name))) : element;
     }
 
     /// tags and permissions speak of objects of any kind
@@ -144,7 +158,8 @@ public final class Renaming {
         return switch (element) {
             case Tag tag -> tag.withReferences(tag.references().stream().map(swap).toList());
             case AclRole role -> role.withPermissions(role.permissions().stream()
-                    .map(permission -> permission.withReference(permission.reference().map(swap))).toList());
+                    .map(permission -> permission.withReference(permission.reference().map(swap)))
+                    .map(permission -> Selectors.inXpath(permission, Selectors.ID_ATTRIBUTES, old, name)).toList());
             default -> element;
         };
     }
@@ -158,40 +173,8 @@ public final class Renaming {
         };
     }
 
-    private static Elements nodeRenamedInAll(Elements elements, String old, String name) {
-        StoredDevices devices = new StoredDevices(elements);
-        UnaryOperator<Primitive> targetsRenamed = device -> FenceTargetEditor.INSTANCE.renamed(device, old, name);
-        return mapped(elements, element -> devices.withParameters(nodeRenamed(element, old, name), targetsRenamed));
-    }
-
-    private static Element nodeRenamed(Element element, String old, String name) {
-        return switch (element) {
-            case LocationConstraint location -> location.withPlace(placeRenamed(location.place(), old, name));
-            case FencingLevel level when level.target() instanceof FencingLevel.NodeTarget(String node) && node.equals(old) ->
-                    level.withTarget(new FencingLevel.NodeTarget(name));
-            case Clone clone -> clone.withReplicas(clone.replicas().stream().map(each -> each.node().equals(old) ? each.withNode(name) : each).toList());
-            case RemoteNodeEntry entry when entry.name().equals(old) -> entry.withName(name);
-            default -> element;
-        };
-    }
-
     /// Gives a node another name wherever the place of a location constraint names it.
     public static LocationConstraint.Place placeRenamed(LocationConstraint.Place place, String old, String name) {
-        return switch (place) {
-            case LocationConstraint.OnNode(String node, Score score) -> new LocationConstraint.OnNode(node.equals(old) ? name : node, score);
-            case LocationConstraint.ByRules(List<CibRule> rules) ->
-                    new LocationConstraint.ByRules(rules.stream().map(rule -> ruleRenamed(rule, old, name)).toList());
-        };
-    }
-
-    private static CibRule ruleRenamed(CibRule rule, String old, String name) {
-        List<CibRule.Expression> expressions = rule.expressions().stream().<CibRule.Expression>map(expression -> switch (expression) {
-            case CibRule.NodeExpression node when node.attribute().equals("#uname") && node.value().equals(Optional.of(old)) ->
-                    node.withValue(Optional.of(name));
-            case CibRule.NestedRule(CibRule nested) -> new CibRule.NestedRule(ruleRenamed(nested, old, name));
-            case CibRule.NodeExpression _, CibRule.DateExpression _, CibRule.ResourceExpression _, CibRule.OperationExpression _,
-                 CibRule.ForeignExpression _ -> expression;
-        }).toList();
-        return rule.withExpressions(expressions);
+        return Components.replaced(place, new NodeRenaming(old, name)::renamed);
     }
 }
