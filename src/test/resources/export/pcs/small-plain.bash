@@ -7,8 +7,6 @@
 #   setup   creates the cluster on new hosts; run it once. On Debian and Ubuntu, first run 'pcs cluster destroy' on each new cluster node. After setup, copy /etc/pacemaker/authkey into the guest images, and enable pacemaker_remote there
 #   build   builds new.xml from the current configuration or from a file; changes nothing in the cluster
 #   push    applies new.xml in one step. Review it first:  pcs -f new.xml config
-#
-# While build runs, 'ps' on this node shows the passwords.
 # Before setup, prepare each machine with the script of 'quorate export --format hosts'.
 
 # shellcheck disable=SC2016,SC2088,SC2317    # values of the design are not meant to expand
@@ -36,9 +34,9 @@ build() {
     pcs -f new.xml property set stonith-timeout=60s
 
     # Fence devices
-    pcs -f new.xml stonith create fence-node1 fence_ipmilan pcmk_host_list=node1 ip=10.8.0.1 username=admin password="$SECRET_BMC"
+    pcs -f new.xml stonith create fence-node1 fence_ipmilan pcmk_host_list=node1 ip=10.8.0.1 username=admin password='QUORATE-SECRET(bmc)'
     pcs -f new.xml resource op remove fence-node1 monitor
-    pcs -f new.xml stonith create fence-node2 fence_ipmilan pcmk_host_list=node2 ip=10.8.0.2 username=admin password="$SECRET_BMC"
+    pcs -f new.xml stonith create fence-node2 fence_ipmilan pcmk_host_list=node2 ip=10.8.0.2 username=admin password='QUORATE-SECRET(bmc)'
     pcs -f new.xml resource op remove fence-node2 monitor
 
     # Guest node VMs
@@ -52,6 +50,8 @@ build() {
 
     # Constraints
     pcs -f new.xml constraint location add loc-web-guest1 web guest1 INFINITY
+
+    fill_secrets new.xml bmc=SECRET_BMC
 
     [[ -z ${1-} ]] || restore_agents
     crm_verify -VV -x new.xml || echo "Read these warnings before the push."
@@ -93,6 +93,18 @@ require_secrets() {
     echo "Nothing was changed: no value is set for ${missing[*]}." >&2
     echo "Set each secret and run the script again, for example:  read -rs ${missing[0]}; export ${missing[0]}" >&2
     exit 1
+}
+
+# fill_secrets FILE NAME=VARIABLE...: replaces the placeholders in a CIB file. Other users could read a password among the arguments of pcs.
+fill_secrets() {
+    local LC_ALL=C xml secret variable value
+    xml=$(<"$1")
+    for secret in "${@:2}"; do
+        variable=${secret#*=}
+        value=$(sed 's/&/\&amp;/g; s/</\&lt;/g; s/"/\&quot;/g' <<<"${!variable}")
+        xml=${xml//"QUORATE-SECRET(${secret%=*})"/"$value"}
+    done
+    printf '%s\n' "$xml" >"$1"
 }
 
 [[ ${1-} != setup && ${1-} != build ]] || require_secrets SECRET_BMC

@@ -59,6 +59,11 @@ public final class AgentCatalogue {
         return find(agent).flatMap(metadata -> metadata.parameter(parameter)).isPresent();
     }
 
+    /// Whether most fence agents have a parameter.
+    boolean isUsualFenceParameter(String parameter) {
+        return bundled.shared().containsKey(parameter);
+    }
+
     /// Returns the standard agent of which an unknown OCF agent is probably a copy, because only the provider differs.
     public Optional<AgentName> original(AgentName name) {
         if (name.provider().isEmpty() || isKnown(name)) {

@@ -68,6 +68,11 @@ public final class AgentDescription {
                 .findFirst();
     }
 
+    /// Whether a statement says what a parameter means.
+    boolean mentions(String parameter) {
+        return all().anyMatch(statement -> statement.mentions(parameter));
+    }
+
     /// Whether the catalogue has no statement about the agent.
     public boolean isEmpty() {
         return statements.isEmpty();

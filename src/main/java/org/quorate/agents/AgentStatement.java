@@ -147,6 +147,13 @@ record AgentStatement(Verb verb, List<String> words, List<Condition> conditions)
         return required;
     }
 
+    boolean mentions(String parameter) {
+        boolean listsParameters = verb == Verb.HARMLESS || verb == Verb.UNIQUE || verb == Verb.TARGETS || verb == Verb.READS_ON;
+        return listsParameters && words.contains(parameter)
+                || words.stream().flatMap(ResourceValues::parametersIn).anyMatch(parameter::equals)
+                || conditions.stream().anyMatch(condition -> condition.parameter().equals(parameter));
+    }
+
     /// Whether it applies, or that is not known.
     boolean mayApply(ResourceValues values) {
         for (Condition condition : conditions) {

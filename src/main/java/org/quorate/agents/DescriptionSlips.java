@@ -69,7 +69,7 @@ public final class DescriptionSlips {
         if (!parts.equals(List.of(statement))) {
             warn.accept("The text is read as \"%s\". Separate statements only with semicolons.".formatted(String.join("; ", parts)));
         }
-        if (statement.matches("(?:targets|unique)(?: +[\\w-]+,)+ *[\\w-]*") && parts.size() == 1) {
+        if (statement.matches("(?:targets|unique|harmless)(?: +[\\w-]+,)+ *[\\w-]*") && parts.size() == 1) {
             warn.accept("The commas in \"%s\" are ignored. Separate parameters with spaces.".formatted(statement));
             return List.of(statement.replace(',', ' '));
         }

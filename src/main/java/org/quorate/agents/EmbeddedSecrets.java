@@ -1,7 +1,6 @@
 package org.quorate.agents;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -16,6 +15,9 @@ final class EmbeddedSecrets {
             // after a user name, or the name of the program, any word is the password
             "(?:mysql|mariadb|(?:^|[\\s\"'])(?:-u|--user))[^;|&]{0,200}?\\s-p[\"']?(?!\\d+:\\d|ort\\b|id)([^\\s\"']+)",
             "sshpass\\s+-p\\s*[\"']?([^\\s\"']+)", "redis-cli\\b[^;|&]{0,200}?\\s-a\\s+[\"']?([^\\s\"']+)",
+            // the passphrases of SNMPv3, and the community of crm_mon
+            "(?i:-a\\s*(?:md5|sha)\\S*)\\s+-A\\s*[\"']?([^\\s\"']+)", "(?i:-x\\s*[ad]es\\S*)\\s+-X\\s*[\"']?([^\\s\"']+)",
+            "(?:^|\\s)-S\\s+\\S+\\s+-C\\s*[\"']?([^\\s\"']+)",
             // ipmitool
             "(?:^|[\\s\"'])-U\\s*\\S+[^;|&]{0,200}?\\s-P\\s*[\"']?([^\\s\"']+)",
             // mount.cifs and smbclient: name%password
@@ -38,26 +40,24 @@ final class EmbeddedSecrets {
     private EmbeddedSecrets() {
     }
 
-    static boolean areIn(String text) {
-        return first(text, TOKEN).isPresent();
-    }
-
     static boolean areInAlert(String text) {
-        return firstInAlert(text).isPresent() || text.matches("[\\w:+=-]+") && hasToken(text, TOKEN);
+        return positions(text, true).findAny().isPresent() || text.matches("[\\w:+=-]+") && hasToken(text, TOKEN);
     }
 
-    /// The position of the first secret, if the text may be part of an alert.
-    static Optional<Integer> firstInAlert(String text) {
-        return first(text, ALERT_TOKEN);
-    }
-
-    private static Optional<Integer> first(String text, int tokenLength) {
+    /// Returns the start of each secret.
+    static Stream<Integer> positions(String text, boolean isOfAlert) {
+        int tokenLength = isOfAlert ? ALERT_TOKEN : TOKEN;
         Stream<Integer> options = text.indexOf(' ') < 0 && text.indexOf('%') < 0 && !text.startsWith("-") ? Stream.empty()
                 : SHORT_FORMS.stream().flatMap(form -> form.matcher(text).results())
-                        .filter(found -> SecretParameters.isOpen(found.group(1))).map(found -> found.start(1));
+                        .filter(found -> isOpen(found.group(1))).map(found -> found.start(1));
         Stream<Integer> urls = !text.contains("://") ? Stream.empty()
                 : URL.matcher(text).results().filter(url -> hasToken(url, tokenLength)).map(url -> url.start(1));
-        return Stream.concat(options, urls).min(Integer::compare);
+        return Stream.concat(options, urls);
+    }
+
+    /// A short option says too little to call a path or a variable after it a password. [Disclosure] still judges these.
+    static boolean isOpen(String text) {
+        return !text.startsWith("/") && !text.startsWith("$") && !SecretParameters.isReplaced(text);
     }
 
     private static boolean hasToken(MatchResult url, int length) {

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.quorate.model.AgentName;
 import org.quorate.model.Numbers;
 
@@ -32,6 +33,10 @@ record ResourceValues(AgentName agent, String id, Function<String, Optional<Stri
         if (PLACEHOLDER.matcher(word).replaceAll("").chars().anyMatch(sign -> sign == '{' || sign == '}')) {
             throw new IllegalArgumentException("%s has a malformed placeholder. Use {NAME} or {NAME=DEFAULT}.".formatted(word));
         }
+    }
+
+    static Stream<String> parametersIn(String word) {
+        return PLACEHOLDER.matcher(word).results().map(found -> found.group(1));
     }
 
     Optional<String> value(String parameter) {

@@ -1,15 +1,14 @@
 package org.quorate.agents;
 
 import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Which parameters hold what should not be read by everyone. A file or a program that has the secret is none itself.
+/// Recognises passwords by their names and forms. What it misses is not harmless for that reason: [Disclosure] decides what is shown.
 public final class SecretParameters {
 
     private static final String WORDS = "password|passwd|passphrase|passcode|pass|pwd|secret|secret[_-]?key|private[_-]?key"
-            + "|api[_-]?key|token";
+            + "|api[_-]?key|token|secret[_-]access[_-]key|erlang[_-]cookie|(?:db|require|admin|root)pass";
 
     private static final Pattern NAME = Pattern.compile("(?i)(.*[_-])?(" + WORDS + "|community|hexadecimal[_-]kg)|.*(password|passwd)");
 
@@ -35,7 +34,7 @@ public final class SecretParameters {
 
     /// Whether a value must not be shown, because of its parameter or of a password within it.
     public static boolean isSecret(String parameter, String value) {
-        return !value.isEmpty() && (isSecret(parameter) || hasSecret(value) || EmbeddedSecrets.areIn(value));
+        return !value.isEmpty() && (isSecret(parameter) || positions(value, false).findAny().isPresent());
     }
 
     /// The same for a value of an alert, where addresses and keys are secrets more often.
@@ -43,7 +42,7 @@ public final class SecretParameters {
     /// @param parameter the name of an attribute; `value` for the recipient itself
     public static boolean isSecretOfAlert(String parameter, String value) {
         return isSecret(parameter, value) || EmbeddedSecrets.areInAlert(value)
-                || ALERT_NAME.matcher(parameter).matches() && !value.isEmpty() && isOpen(value);
+                || ALERT_NAME.matcher(parameter).matches() && !value.isEmpty() && EmbeddedSecrets.isOpen(value);
     }
 
     /// For scripts: what the whole name of a secret parameter matches, in the syntax that Java and Python share.
@@ -61,28 +60,25 @@ public final class SecretParameters {
     public static String upToSecret(String line) {
         Stream<Integer> named = PAIR.matcher(line).results().filter(pair -> isSecret(pair.group(1))).map(MatchResult::end);
         Stream<Integer> within = Stream.of(WITHIN, LOGIN).flatMap(form -> form.matcher(line).results()).map(found -> found.start(1));
-        return Stream.of(named, within, EmbeddedSecrets.firstInAlert(line).stream()).flatMap(starts -> starts).min(Integer::compare)
+        return Stream.of(named, within, EmbeddedSecrets.positions(line, true)).flatMap(starts -> starts).min(Integer::compare)
                 .map(end -> line.substring(0, end) + "(secret)").orElse(line);
     }
 
-    private static boolean hasSecret(String value) {
+    /// Returns the start of each password within a value.
+    static Stream<Integer> positions(String value, boolean isOfAlert) {
+        Stream<Integer> embedded = EmbeddedSecrets.positions(value, isOfAlert);
         // without a sign between a name and its value, as most values are
         if (value.indexOf('=') < 0 && value.indexOf(':') < 0 && !value.contains("--")) {
-            return false;
+            return embedded;
         }
-        Matcher named = WITHIN.matcher(value);
-        while (named.find()) {
-            if (isOpen(named.group(2))) {
-                return true;
-            }
-        }
-        Matcher login = LOGIN.matcher(value);
-        return login.find() && isOpen(login.group(1));
+        Stream<Integer> named = Stream.of(WITHIN, LOGIN).flatMap(form -> form.matcher(value).results())
+                .filter(found -> !isReplaced(found.group(found.groupCount()))).map(found -> found.start(found.groupCount()));
+        return Stream.concat(named, embedded);
     }
 
-    /// whether it is the secret itself, and not the file, variable or name that stands for it
-    static boolean isOpen(String text) {
-        return !text.startsWith("/") && !text.startsWith("$") && !text.startsWith("QUORATE-SECRET(") && !text.matches("[*x]{3,}");
+    /// Whether a placeholder or a mask stands for the password.
+    static boolean isReplaced(String text) {
+        return text.startsWith("QUORATE-SECRET(") || text.matches("[*x]{3,}");
     }
 
     /// Whether a value is the marker that cibsecret leaves in the CIB.

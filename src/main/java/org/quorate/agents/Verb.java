@@ -14,6 +14,8 @@ public enum Verb {
     USES(2, words(Asset.values())),
     /// the parameters whose values a copy of the resource must not keep
     UNIQUE(1),
+    /// the parameters whose values are no passwords
+    HARMLESS(1),
     /// a node attribute and its value while all is well
     SETS(2),
     /// a promotion score

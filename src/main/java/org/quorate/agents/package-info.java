@@ -2,7 +2,7 @@
 ///
 /// [AgentCatalogue] knows the usual agents from files that come with the program, and those of this machine once
 /// [InstalledAgents] has read them. [OptionCatalogue] knows cluster properties, meta attributes and what every fence device
-/// has. [SecretParameters] is the one place that says which parameters are secret.
+/// has. [Disclosure] is the one place that says which values may be shown.
 ///
 /// Not here: what a design sets (see `org.quorate.model`), any judgement of it (see `org.quorate.rules`).
 @NullMarked

@@ -26,7 +26,7 @@ record ExportSaving(DesignStore store, Dialogs dialogs, Notices notices) impleme
         dialogs.exportFile("Save export", text.name(), kinds, store.folder())
                 .ifPresent(file -> {
                     try {
-                        OutputFiles outputs = Places.ofUser().outputFiles();
+                        OutputFiles outputs = Places.ofUser().outputFiles().holding(store.present().design());
                         Optional<String> kept = text.script() ? outputs.writeScript(file, text.text())
                                 : isTable ? CsvExport.write(file, "Flows", CsvText.rows(text.text()))
                                 : outputs.writeText(file, text.text());
@@ -45,7 +45,7 @@ record ExportSaving(DesignStore store, Dialogs dialogs, Notices notices) impleme
         }
         dialogs.chooseFolder("Choose where to create " + name, store.folder()).ifPresent(parent -> {
             try {
-                Path folder = NewFolder.create(parent, name, deployment.files());
+                Path folder = NewFolder.create(parent, name, deployment.files(), store.present().design());
                 notices.say("The folder " + folder.getFileName() + " was created. Start with " + Deployment.OVERVIEW_FILE + "."
                         + errorCount(errors));
             } catch (IOException failed) {

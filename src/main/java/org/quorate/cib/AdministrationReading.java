@@ -56,7 +56,8 @@ final class AdministrationReading {
         List<AclRole.Permission> permissions = role.children(XmlAdministration.AclPermission.class).filter(AdministrationReading::isPlain)
                 .map(permission -> permission(name, permission)).toList();
         return new AclRole(reading.newId(AclRole.class, name), name, Optional.ofNullable(role.description), permissions,
-                reading.foreign(name, role, child -> child instanceof XmlAdministration.AclPermission permission && isPlain(permission), List.of()));
+                reading.foreign(role, child -> child instanceof XmlAdministration.AclPermission permission && isPlain(permission),
+                        List.of()));
     }
 
     private static boolean isPlain(XmlAdministration.AclPermission permission) {
@@ -75,7 +76,7 @@ final class AdministrationReading {
     }
 
     private Foreign referring(XmlObject object, Class<? extends XmlObject> kind) {
-        return reading.foreign(object.id().orElseThrow(), object,
+        return reading.foreign(object,
                 child -> kind.isInstance(child) && kind.cast(child).isLeaf() && kind.cast(child).id != null, List.of());
     }
 }

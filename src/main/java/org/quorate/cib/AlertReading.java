@@ -22,7 +22,7 @@ final class AlertReading {
 
     AlertReading(Reading reading) {
         this.reading = reading;
-        sets = new SetReading(reading, true);
+        sets = new SetReading(reading);
     }
 
     List<Element> read(XmlCib.Alerts section) {
@@ -41,7 +41,7 @@ final class AlertReading {
         List<Alert.Recipient> recipients = new ArrayList<>();
         alert.children(XmlAdministration.Recipient.class).filter(AlertReading::isPlain)
                 .forEach(recipient -> recipients.add(recipient(recipient, CibIds.recipient(name, recipients.size()))));
-        Foreign foreign = reading.foreign(name, alert, child -> switch (child) {
+        Foreign foreign = reading.foreign(alert, child -> switch (child) {
             case XmlAdministration.Recipient recipient -> isPlain(recipient);
             case XmlAdministration.Select _ -> select.isPresent();
             default -> Reading.isOneOf(child, USUAL);
@@ -95,8 +95,7 @@ final class AlertReading {
 
     private Alert.Recipient recipient(XmlAdministration.Recipient recipient, String natural) {
         String id = recipient.id().orElse(natural);
-        return new Alert.Recipient(reading.written(recipient.id, natural),
-                reading.secrets().recipient(id, Objects.requireNonNull(recipient.value)),
+        return new Alert.Recipient(reading.written(recipient.id, natural), Objects.requireNonNull(recipient.value),
                 Optional.ofNullable(recipient.description), sets.instanceAttributes(id, recipient), sets.metaAttributes(id, recipient));
     }
 }

@@ -51,11 +51,18 @@ public final class CibImport {
     public static CibParts parts(String file, String text, boolean keepSecrets, Supplier<List<SourceEntry>> positions)
             throws UnusableFileException {
         CibReader.Document document = CibReader.read(file, text);
-        CibImport cibImport = new CibImport(new Reading(keepSecrets, FixedIds.of(document.cib())));
+        CibImport cibImport = new CibImport(new Reading(FixedIds.of(document.cib())));
         Cluster cluster = cibImport.read(document.cib());
-        refuseExcesses(file, new Topology(Elements.of(cibImport.elements), cluster, Intentions.NONE), positions);
-        List<FileProblem> problems = Stream.concat(document.notes().stream(), cibImport.reading.problems().stream()).toList();
-        return new CibParts(cluster, cibImport.elements, problems);
+        Secrets secrets = new Secrets();
+        Topology topology = secrets.withoutPasswords(new Topology(Elements.of(cibImport.elements), cluster, Intentions.NONE), keepSecrets);
+        refuseExcesses(file, topology, positions);
+        List<FileProblem> problems = new ArrayList<>(document.notes());
+        problems.addAll(cibImport.reading.problems());
+        if (!secrets.names().isEmpty()) {
+            String names = String.join(", ", secrets.names());
+            problems.add(new FileProblem(Severity.INFO, 0, 0, "Secrets are replaced by placeholders: " + names + "."));
+        }
+        return new CibParts(topology.cluster(), topology.elements().stream().toList(), problems);
     }
 
     private static void refuseExcesses(String file, Topology topology, Supplier<List<SourceEntry>> positions) throws UnusableFileException {
@@ -122,7 +129,7 @@ public final class CibImport {
     }
 
     private <S extends XmlSets.NvSetObject> void readSets(XmlObject section, Class<S> kind, List<NvSet> into, IntFunction<String> ids) {
-        into.addAll(new SetReading(reading).sets(section.element(), section, kind, ids));
+        into.addAll(new SetReading(reading).sets(section, kind, ids));
         section.children.stream().filter(child -> !kind.isInstance(child))
                 .forEach(child -> elements.add(reading.unmodelled(section.element(), child)));
     }

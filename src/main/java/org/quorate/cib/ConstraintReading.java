@@ -59,7 +59,8 @@ final class ConstraintReading {
             return Optional.empty();
         }
         return Optional.of(new LocationConstraint(reading.newId(LocationConstraint.class, location.id), location.id, subject.get(),
-                Optional.ofNullable(location.role), place.get(), Optional.ofNullable(location.discovery), reading.foreign(location.id, location, USUAL)));
+                Optional.ofNullable(location.role), place.get(), Optional.ofNullable(location.discovery),
+                reading.foreign(location, USUAL)));
     }
 
     private Optional<LocationConstraint.Subject> subject(XmlConstraints.Location location) {
@@ -87,7 +88,7 @@ final class ConstraintReading {
         }
         String name = location.id().orElse("");
         List<CibRule> read = new ArrayList<>();
-        written.forEach(rule -> read.add(rules.rule(name, rule, CibIds.rule(name, read.size()))));
+        written.forEach(rule -> read.add(rules.rule(rule, CibIds.rule(name, read.size()))));
         return Optional.of(new LocationConstraint.ByRules(read));
     }
 
@@ -98,7 +99,7 @@ final class ConstraintReading {
         return Optional.of(new ColocationConstraint(reading.newId(ColocationConstraint.class, colocation.id), colocation.id, colocation.rsc,
                 Optional.ofNullable(colocation.role), colocation.with, Optional.ofNullable(colocation.withRole),
                 Optional.ofNullable(colocation.score).map(Score::new), Optional.ofNullable(colocation.nodeAttribute),
-                Optional.ofNullable(colocation.influence), reading.foreign(colocation.id, colocation, List.of())));
+                Optional.ofNullable(colocation.influence), reading.foreign(colocation, List.of())));
     }
 
     private Optional<ColocationSetConstraint> colocationOfSets(XmlConstraints.Colocation colocation) {
@@ -106,7 +107,7 @@ final class ConstraintReading {
                 || colocation.nodeAttribute != null;
         return pair || colocation.id == null ? Optional.empty() : Optional.of(new ColocationSetConstraint(
                 reading.newId(ColocationSetConstraint.class, colocation.id), colocation.id, Optional.ofNullable(colocation.score).map(Score::new),
-                Optional.ofNullable(colocation.influence), sets(colocation), reading.foreign(colocation.id, colocation, SETS_ALONE)));
+                Optional.ofNullable(colocation.influence), sets(colocation), reading.foreign(colocation, SETS_ALONE)));
     }
 
     private Optional<OrderConstraint> order(XmlConstraints.Order order) {
@@ -115,14 +116,14 @@ final class ConstraintReading {
         }
         return Optional.of(new OrderConstraint(reading.newId(OrderConstraint.class, order.id), order.id, order.first,
                 Optional.ofNullable(order.firstAction), order.then, Optional.ofNullable(order.thenAction), Optional.ofNullable(order.kind),
-                Optional.ofNullable(order.symmetrical), reading.foreign(order.id, order, List.of())));
+                Optional.ofNullable(order.symmetrical), reading.foreign(order, List.of())));
     }
 
     private Optional<OrderSetConstraint> orderOfSets(XmlConstraints.Order order) {
         boolean pair = order.first != null || order.firstAction != null || order.then != null || order.thenAction != null;
         return pair || order.id == null ? Optional.empty() : Optional.of(new OrderSetConstraint(
                 reading.newId(OrderSetConstraint.class, order.id), order.id, Optional.ofNullable(order.kind),
-                Optional.ofNullable(order.symmetrical), sets(order), reading.foreign(order.id, order, SETS_ALONE)));
+                Optional.ofNullable(order.symmetrical), sets(order), reading.foreign(order, SETS_ALONE)));
     }
 
     private Optional<TicketConstraint> ticket(XmlConstraints.Ticket ticket) {
@@ -133,7 +134,7 @@ final class ConstraintReading {
         TicketConstraint.Subject subject = sets ? new TicketConstraint.Sets(sets(ticket))
                 : new TicketConstraint.Named(Objects.requireNonNull(ticket.rsc), Optional.ofNullable(ticket.role));
         return Optional.of(new TicketConstraint(reading.newId(TicketConstraint.class, ticket.id), ticket.id, ticket.ticket, subject,
-                Optional.ofNullable(ticket.lossPolicy), reading.foreign(ticket.id, ticket, SETS_ALONE)));
+                Optional.ofNullable(ticket.lossPolicy), reading.foreign(ticket, SETS_ALONE)));
     }
 
     private static boolean hasSets(XmlObject constraint) {

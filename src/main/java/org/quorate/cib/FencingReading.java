@@ -31,7 +31,7 @@ final class FencingReading {
             return Optional.empty();
         }
         return Optional.of(new FencingLevel(reading.newId(FencingLevel.class, level.id), level.id, target.get(), level.index,
-                List.of(Objects.requireNonNull(level.devices).split(",", -1)), reading.foreign(level.id, level, List.of())));
+                List.of(Objects.requireNonNull(level.devices).split(",", -1)), reading.foreign(level, List.of())));
     }
 
     private static Optional<FencingLevel.Target> target(XmlConstraints.Level level) {

@@ -45,25 +45,25 @@ final class NodeReading {
     }
 
     private ClusterNode member(XmlCib.Node node, String name) {
-        Foreign foreign = reading.foreign(name, node, USUAL);
+        Foreign foreign = reading.foreign(node, USUAL);
         return new ClusterNode(reading.newId(ClusterNode.class, name), name, node.id(), Optional.empty(), List.of(), Optional.empty(),
                 attributes(node), utilization(node), node.type == null ? foreign : with(foreign, "type", node.type));
     }
 
     private RemoteNodeEntry remote(XmlCib.Node node, String name) {
-        Foreign foreign = reading.foreign(name, node, USUAL);
+        Foreign foreign = reading.foreign(node, USUAL);
         String id = Objects.requireNonNull(node.id);
         return new RemoteNodeEntry(reading.newId(RemoteNodeEntry.class, name), name, attributes(node), utilization(node),
                 id.equals(name) ? foreign : with(foreign, "id", id), Optional.empty());
     }
 
     private List<NvSet> attributes(XmlCib.Node node) {
-        return sets.sets(node.id().orElseThrow(), node, XmlSets.InstanceAttributes.class,
+        return sets.sets(node, XmlSets.InstanceAttributes.class,
                 index -> CibIds.nodeSet(node.id().orElseThrow(), "instance_attributes", index));
     }
 
     private List<NvSet> utilization(XmlCib.Node node) {
-        return sets.sets(node.id().orElseThrow(), node, XmlSets.Utilization.class,
+        return sets.sets(node, XmlSets.Utilization.class,
                 index -> CibIds.nodeSet(node.id().orElseThrow(), "utilization", index));
     }
 

@@ -46,8 +46,8 @@ final class OperationReading {
         String natural = CibIds.operation(resource, name, interval);
         String id = op.id().orElse(natural);
         return new Operation(name, interval, op.otherAttributes(),
-                sets.sets(resource, op, XmlSets.InstanceAttributes.class, index -> CibIds.set(id, "instance_attributes", index)),
-                sets.sets(resource, op, XmlSets.MetaAttributes.class, index -> CibIds.set(id, "meta_attributes", index)),
-                reading.written(op.id, natural), reading.foreignChildren(resource, op, child -> Reading.isOneOf(child, USUAL), USUAL));
+                sets.sets(op, XmlSets.InstanceAttributes.class, index -> CibIds.set(id, "instance_attributes", index)),
+                sets.sets(op, XmlSets.MetaAttributes.class, index -> CibIds.set(id, "meta_attributes", index)),
+                reading.written(op.id, natural), reading.foreignChildren(op, child -> Reading.isOneOf(child, USUAL), USUAL));
     }
 }

@@ -20,23 +20,17 @@ import org.quorate.model.Foreign;
 import org.quorate.model.NaturalId;
 import org.quorate.model.Unmodelled;
 
-/// One import under way: ids given, secrets replaced, and what has no type.
+/// One import under way: ids given, and what has no type.
 final class Reading {
 
-    private final Secrets secrets;
     private final FixedIds fixed;
     private final Set<ElementId> taken = new HashSet<>();
     private final Map<String, Integer> unmodelled = new LinkedHashMap<>();
     private final Map<String, Integer> foreign = new LinkedHashMap<>();
     private final List<FileProblem> problems = new ArrayList<>();
 
-    Reading(boolean keepSecrets, FixedIds fixed) {
-        secrets = new Secrets(keepSecrets);
+    Reading(FixedIds fixed) {
         this.fixed = fixed;
-    }
-
-    Secrets secrets() {
-        return secrets;
     }
 
     ElementId newId(Class<? extends Element> kind, String name) {
@@ -62,12 +56,7 @@ final class Reading {
         XmlElement element = Fragments.of(child);
         unmodelled.merge(kind, 1, Integer::sum);
         String name = element.attribute("id").orElse(element.name());
-        return new Unmodelled(newId(Unmodelled.class, name), name, section, XmlText.of(secrets.masked(name, element)).strip());
-    }
-
-    /// XML to be carried along, without what should not be read.
-    String masked(String owner, Object child) {
-        return XmlText.of(secrets.masked(owner, Fragments.of(child))).strip();
+        return new Unmodelled(newId(Unmodelled.class, name), name, section, XmlText.of(element).strip());
     }
 
     /// Whether a child is of a kind, by element name.
@@ -76,24 +65,23 @@ final class Reading {
     }
 
     /// What an object has beyond its type, where all children of the usual kinds are taken care of.
-    Foreign foreign(String owner, XmlObject object, List<String> usual) {
-        return foreign(owner, object, child -> isOneOf(child, usual), usual);
+    Foreign foreign(XmlObject object, List<String> usual) {
+        return foreign(object, child -> isOneOf(child, usual), usual);
     }
 
     /// What an object has beyond its type.
     ///
-    /// @param owner  the resource or other object that it belongs to
     /// @param typed  the children that are taken care of
     /// @param usual  the usual order of those, by element name
-    Foreign foreign(String owner, XmlObject object, Predicate<Object> typed, List<String> usual) {
+    Foreign foreign(XmlObject object, Predicate<Object> typed, List<String> usual) {
         Map<String, String> attributes = object.otherAttributes();
         attributes.keySet().forEach(attribute -> foreign.merge("attribute " + attribute, 1, Integer::sum));
-        Foreign children = foreignChildren(owner, object, typed, usual);
+        Foreign children = foreignChildren(object, typed, usual);
         return attributes.isEmpty() ? children : new Foreign(attributes, children.elements(), children.order());
     }
 
     /// The same for an object all of whose attributes have a place.
-    Foreign foreignChildren(String owner, XmlObject object, Predicate<Object> typed, List<String> usual) {
+    Foreign foreignChildren(XmlObject object, Predicate<Object> typed, List<String> usual) {
         List<Foreign.Fragment> fragments = new ArrayList<>();
         List<String> names = new ArrayList<>();
         for (int i = 0; i < object.children.size(); i++) {
@@ -105,7 +93,7 @@ final class Reading {
                 if (!element.children().isEmpty() || !element.attributes().isEmpty()) {
                     foreign.merge("element " + element.name(), 1, Integer::sum);
                 }
-                fragments.add(new Foreign.Fragment(i, XmlText.of(secrets.masked(owner, element)).strip()));
+                fragments.add(new Foreign.Fragment(i, XmlText.of(element).strip()));
             }
         }
         List<String> sorted = names.stream().sorted(Comparator.comparingInt(usual::indexOf)).toList();
@@ -126,9 +114,6 @@ final class Reading {
         if (!foreign.isEmpty()) {
             all.add(new FileProblem(Severity.INFO, 0, 0, "Preserved inside their objects but not shown: "
                     + joined(foreign, (part, count) -> part + " (" + count + ")") + "."));
-        }
-        if (!secrets.names().isEmpty()) {
-            all.add(new FileProblem(Severity.INFO, 0, 0, "Secrets are replaced by placeholders: " + String.join(", ", secrets.names()) + "."));
         }
         return all;
     }

@@ -119,23 +119,23 @@ final class ResourceReading {
         elements.add(new Primitive(reading.newId(Primitive.class, name), name, agent(primitive).orElse(AgentName.OF_TEMPLATE),
                 Optional.ofNullable(primitive.template), Optional.ofNullable(primitive.description), sets.instanceAttributes(name, primitive),
                 sets.metaAttributes(name, primitive), sets.utilization(name, primitive), operations(name, primitive), Optional.empty(),
-                Optional.empty(), foreign(name, primitive), TypicalTimes.UNKNOWN));
+                Optional.empty(), foreign(primitive), TypicalTimes.UNKNOWN));
     }
 
     private void template(XmlResources.Template template) {
         String name = Objects.requireNonNull(template.id);
         elements.add(new Template(reading.newId(Template.class, name), name, agent(template).orElseThrow(),
                 Optional.ofNullable(template.description), sets.instanceAttributes(name, template), sets.metaAttributes(name, template),
-                sets.utilization(name, template), operations(name, template), foreign(name, template)));
+                sets.utilization(name, template), operations(name, template), foreign(template)));
     }
 
     private Operations operations(String name, XmlObject resource) {
         return OperationReading.plain(resource).map(written -> operations.read(name, written)).orElse(Operations.NONE);
     }
 
-    private Foreign foreign(String name, XmlObject resource) {
+    private Foreign foreign(XmlObject resource) {
         boolean plain = OperationReading.plain(resource).isPresent();
-        return reading.foreign(name, resource, child -> Reading.isOneOf(child, USUAL_IN_PRIMITIVE)
+        return reading.foreign(resource, child -> Reading.isOneOf(child, USUAL_IN_PRIMITIVE)
                 && (plain || !(child instanceof XmlResources.Operations)), USUAL_IN_PRIMITIVE);
     }
 
@@ -143,7 +143,7 @@ final class ResourceReading {
         String name = Objects.requireNonNull(group.id);
         List<String> members = group.children(XmlResources.Primitive.class).map(member -> Objects.requireNonNull(member.id)).toList();
         elements.add(new Group(reading.newId(Group.class, name), name, Optional.ofNullable(group.description), members,
-                sets.instanceAttributes(name, group), sets.metaAttributes(name, group), reading.foreign(name, group, USUAL_IN_GROUP)));
+                sets.instanceAttributes(name, group), sets.metaAttributes(name, group), reading.foreign(group, USUAL_IN_GROUP)));
         group.children(XmlResources.Primitive.class).forEach(this::primitive);
     }
 
@@ -152,7 +152,7 @@ final class ResourceReading {
         XmlObject child = (XmlObject) contents(clone).findFirst().orElseThrow();
         elements.add(new Clone(reading.newId(Clone.class, name), name, Optional.ofNullable(clone.description), child.id().orElseThrow(),
                 sets.instanceAttributes(name, clone), sets.metaAttributes(name, clone), clone instanceof XmlResources.Master, List.of(),
-                reading.foreign(name, clone, USUAL_IN_CLONE)));
+                reading.foreign(clone, USUAL_IN_CLONE)));
         if (child instanceof XmlResources.Primitive primitive) {
             primitive(primitive);
         } else {

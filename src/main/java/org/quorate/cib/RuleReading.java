@@ -20,22 +20,21 @@ final class RuleReading {
         return rule.others.isEmpty();
     }
 
-    /// @param owner what secrets are named after
-    CibRule rule(String owner, XmlSets.Rule rule, String natural) {
+    CibRule rule(XmlSets.Rule rule, String natural) {
         boolean own = rule.reference == null;
         String id = own ? rule.id().orElse(natural) : natural;
         List<CibRule.Expression> expressions = new ArrayList<>();
         for (Object child : rule.children) {
-            expressions.add(expression(owner, child, id, expressions.size()));
+            expressions.add(expression(child, id, expressions.size()));
         }
         return new CibRule(own ? reading.written(rule.id, natural) : rule.id(), rule.reference(), Optional.ofNullable(rule.score),
                 Optional.ofNullable(rule.scoreAttribute), Optional.ofNullable(rule.booleanOp), Optional.ofNullable(rule.role), expressions);
     }
 
-    private CibRule.Expression expression(String owner, Object child, String rule, int index) {
+    private CibRule.Expression expression(Object child, String rule, int index) {
         String natural = CibIds.expression(rule, index);
         return switch (child) {
-            case XmlSets.Rule nested when isPlain(nested) -> new CibRule.NestedRule(rule(owner, nested, CibIds.rule(rule, index)));
+            case XmlSets.Rule nested when isPlain(nested) -> new CibRule.NestedRule(rule(nested, CibIds.rule(rule, index)));
             case XmlSets.Expression node when node.isLeaf() && node.attribute != null && node.operation != null ->
                     new CibRule.NodeExpression(reading.written(node.id, natural), Objects.requireNonNull(node.attribute),
                             Objects.requireNonNull(node.operation), Optional.ofNullable(node.value), Optional.ofNullable(node.type),
@@ -46,7 +45,7 @@ final class RuleReading {
             case XmlSets.OperationExpression operation when operation.isLeaf() && operation.name != null ->
                     new CibRule.OperationExpression(reading.written(operation.id, natural), Objects.requireNonNull(operation.name),
                             Optional.ofNullable(operation.interval));
-            default -> new CibRule.ForeignExpression(reading.masked(owner, child));
+            default -> new CibRule.ForeignExpression(XmlText.of(Fragments.of(child)).strip());
         };
     }
 

@@ -4,6 +4,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.agents.SecretParameters;
 import org.quorate.finding.LeftOut;
 import org.quorate.model.ElementId;
@@ -40,6 +42,25 @@ public final class SecretPlaceholder {
     public static Optional<Value.Secret> parse(String text) {
         Matcher matcher = FORM.matcher(text);
         return matcher.matches() && ElementId.isValid(matcher.group(1)) ? Optional.of(new Value.Secret(matcher.group(1))) : Optional.empty();
+    }
+
+    /// Returns the secret that a text stands for, or else the text.
+    public static Value value(String text) {
+        return parse(text).<Value>map(secret -> secret).orElseGet(() -> Value.of(text));
+    }
+
+    /// Whether a text has a placeholder, also as a part of it.
+    public static boolean isIn(String text) {
+        return FORM.matcher(text).find();
+    }
+
+    public static Stream<String> namesIn(String text) {
+        return FORM.matcher(text).results().map(found -> found.group(1)).filter(ElementId::isValid);
+    }
+
+    /// Whether a text with placeholders can become the other text.
+    public static boolean covers(String withPlaceholders, String text) {
+        return text.matches(Stream.of(FORM.split(withPlaceholders, -1)).map(Pattern::quote).collect(Collectors.joining(".+")));
     }
 
     /// Reports the secrets for which an export has placeholders.

@@ -1,68 +1,66 @@
 package org.quorate.cib;
 
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.quorate.agents.SecretParameters;
+import java.util.Set;
+import org.quorate.agents.Disclosure;
+import org.quorate.agents.StoredValue;
+import org.quorate.agents.StoredValue.Part;
+import org.quorate.finding.FileProblem;
+import org.quorate.finding.Severity;
+import org.quorate.model.Design;
 import org.quorate.model.ElementId;
+import org.quorate.model.Topology;
 import org.quorate.model.Value;
 import org.quorate.text.Identifiers;
 
-/// Replaces what should not be read by everyone by a name for it.
-final class Secrets {
+/// Replaces values of an imported configuration by named secrets, in two steps. Passwords are replaced at once. The values that only may
+/// be passwords are replaced before a design is stored or exported, because checks and comparisons need them until then.
+public final class Secrets {
 
-    private final boolean keep;
     private final Map<String, String> textByName = new LinkedHashMap<>();
+    private final Set<String> namesInUse = new HashSet<>();
 
-    /// @param keep whether secrets stay as they are
-    Secrets(boolean keep) {
-        this.keep = keep;
+    /// Replaces the values that another program has masked, and the passwords unless they are to be kept.
+    Topology withoutPasswords(Topology topology, boolean keepsPasswords) {
+        return StoredValues.changed(topology, value -> {
+            if (SecretPlaceholder.isMasked(value.text())) {
+                return placeholder(value.owner() + "-" + value.name(), value.text());
+            }
+            return keepsPasswords ? value.text() : replaced(value, Disclosure.passwords(value));
+        });
     }
 
-    /// @param owner the resource that has the parameter
-    Value value(String owner, String parameter, String text) {
-        return value(owner, parameter, text, SecretParameters.isSecret(parameter, text));
+    /// Replaces the passwords that a design contains.
+    public Design withoutPasswords(Design design) {
+        return design.withTopology(StoredValues.changed(design.topology(), value -> replaced(value, Disclosure.passwords(value))));
     }
 
-    /// The same for an attribute of an alert or recipient.
-    Value ofAlert(String owner, String parameter, String text) {
-        return value(owner, parameter, text, SecretParameters.isSecretOfAlert(parameter, text));
+    /// Replaces all that is not known to be harmless. Different texts get different names, also in several calls.
+    ///
+    /// @param stored a design whose values stay, because its author has chosen to store them
+    /// @param agents the descriptions of agents in the user's profile
+    public Design concealed(Design imported, Design stored, Map<String, String> agents) {
+        Set<String> storedTexts = Set.copyOf(WithheldValues.texts(stored.topology()));
+        Disclosure disclosure = new Disclosure(imported.topology().withOwnAgents(agents));
+        reserveNames(imported);
+        return imported.withTopology(StoredValues.changed(imported.topology(),
+                value -> replaced(value, disclosure.withheld(value).stream().filter(part -> !storedTexts.contains(part.text())).toList())));
     }
 
-    /// The address of a recipient, or a placeholder if it holds a token.
-    String recipient(String id, String address) {
-        return ofAlert(id, "value", address) instanceof Value.Secret secret ? SecretPlaceholder.of(secret) : address;
-    }
-
-    private Value value(String owner, String parameter, String text, boolean isSecret) {
-        Optional<Value.Secret> named = SecretPlaceholder.parse(text);
-        if (named.isPresent()) {
-            return named.get();
+    /// Keeps new secrets from getting the name of one in a design.
+    public void reserveNames(Design design) {
+        for (StoredValue value : StoredValues.of(design.topology())) {
+            SecretPlaceholder.namesIn(value.text()).filter(name -> !textByName.containsKey(name)).forEach(namesInUse::add);
         }
-        if (SecretPlaceholder.isMasked(text)) {
-            return new Value.Secret(nameFor(owner, parameter, text));
-        }
-        boolean open = keep || text.isEmpty() || SecretPlaceholder.isKeptOutside(text) || !isSecret;
-        return open ? Value.of(text) : new Value.Secret(nameFor(owner, parameter, text));
     }
 
-    /// The element with every secret below it replaced by a placeholder.
-    XmlElement masked(String owner, XmlElement element) {
-        return masked(owner, element, false);
-    }
-
-    private XmlElement masked(String owner, XmlElement element, boolean isInAlert) {
-        boolean isOfAlert = isInAlert || element.name().equals("alert") || element.name().equals("recipient");
-        String nearest = element.attribute("class").isPresent() ? element.attribute("id").orElse(owner) : owner;
-        Map<String, String> attributes = new LinkedHashMap<>(element.attributes());
-        String parameter = element.name().equals("recipient") ? "value" : attributes.get("name");
-        String text = attributes.get("value");
-        if (parameter != null && text != null
-                && (isOfAlert ? ofAlert(nearest, parameter, text) : value(nearest, parameter, text)) instanceof Value.Secret secret) {
-            attributes.put("value", SecretPlaceholder.of(secret));
-        }
-        return new XmlElement(element.name(), attributes, element.children().stream().map(child -> masked(nearest, child, isOfAlert)).toList());
+    /// Returns the text that a secret has replaced.
+    public Optional<String> text(String name) {
+        return Optional.ofNullable(textByName.get(name));
     }
 
     /// The names that were given, in order.
@@ -70,11 +68,27 @@ final class Secrets {
         return List.copyOf(textByName.keySet());
     }
 
-    private String nameFor(String owner, String parameter, String text) {
-        String wanted = (owner + "-" + parameter).replaceAll("[^A-Za-z0-9._-]", "-");
-        String base = ElementId.isValid(wanted) ? wanted : "secret-" + parameter;
-        String name = Identifiers.unique(base, 2, each -> text.equals(textByName.getOrDefault(each, text)));
+    /// Tells the user what [#concealed] has replaced.
+    public Optional<FileProblem> notice() {
+        String message = "These values may be passwords, and are replaced by placeholders: " + String.join(", ", names())
+                + ". To keep one, enter it in the design.";
+        return textByName.isEmpty() ? Optional.empty() : Optional.of(new FileProblem(Severity.INFO, 0, 0, message));
+    }
+
+    private String replaced(StoredValue value, List<Part> parts) {
+        return value.replacing(parts, part -> placeholder(part.secretName(), part.text()));
+    }
+
+    private String placeholder(String wanted, String text) {
+        String name = Identifiers.unique(validName(wanted), 2,
+                each -> !namesInUse.contains(each) && text.equals(textByName.getOrDefault(each, text)));
         textByName.put(name, text);
-        return name;
+        return SecretPlaceholder.of(new Value.Secret(name));
+    }
+
+    /// Returns a name for a secret that is close to the wanted one.
+    public static String validName(String wanted) {
+        String name = wanted.replaceAll("[^A-Za-z0-9._-]", "-");
+        return ElementId.isValid(name) ? name : ElementId.isValid("secret" + name) ? "secret" + name : "secret";
     }
 }

@@ -14,6 +14,7 @@ import java.util.Optional;
 import org.quorate.agents.RuntimeValues;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.work.Lazy;
+import org.quorate.cib.Secrets;
 import org.quorate.cib.XmlElement;
 import org.quorate.cli.output.ImportedLines;
 import org.quorate.cli.output.Location;
@@ -95,6 +96,10 @@ final class DesignFiles {
             }
         }
 
+        boolean isImported() {
+            return !files.isEmpty() && !DesignText.looksLikeDesign(files.getFirst().text());
+        }
+
         Named with(Design changed) {
             return new Named(name, changed, comments, files, places);
         }
@@ -104,31 +109,39 @@ final class DesignFiles {
     private final boolean usesStatus;
     private final boolean partly;
     private final Optional<InputLog> log;
+    /// The design whose values the written files contain.
+    private final Design source;
 
     DesignFiles(Streams streams) {
-        this(streams, false, false, Optional.empty());
+        this(streams, false, false, Optional.empty(), Design.EMPTY);
     }
 
-    private DesignFiles(Streams streams, boolean usesStatus, boolean partly, Optional<InputLog> log) {
+    private DesignFiles(Streams streams, boolean usesStatus, boolean partly, Optional<InputLog> log, Design source) {
         this.streams = streams;
         this.usesStatus = usesStatus;
         this.partly = partly;
         this.log = log;
+        this.source = source;
     }
 
     /// The same for a command that reads a CIB's status, and so does not say that it is left out.
     DesignFiles usingStatus() {
-        return new DesignFiles(streams, true, partly, log);
+        return new DesignFiles(streams, true, partly, log, source);
     }
 
     /// The same, but lines of a listing that are not understood are left out.
     DesignFiles partly() {
-        return new DesignFiles(streams, usesStatus, true, log);
+        return new DesignFiles(streams, usesStatus, true, log, source);
     }
 
     /// The same, but messages wait in a log.
     DesignFiles logging(InputLog held) {
-        return new DesignFiles(streams, usesStatus, partly, Optional.of(held));
+        return new DesignFiles(streams, usesStatus, partly, Optional.of(held), source);
+    }
+
+    /// The same for writing files that contain the values of a design, and therefore its passwords.
+    DesignFiles holding(Design design) {
+        return new DesignFiles(streams, usesStatus, partly, log, design);
     }
 
     Named read(String name) throws Refusal, IOException, UnusableFileException {
@@ -194,6 +207,30 @@ final class DesignFiles {
         }
     }
 
+    /// Returns a design as it may be stored or exported. One from a cluster's files gets secrets for all that may be a password.
+    Named concealed(Named design) {
+        return design.isImported() ? design.with(concealed(design.name(), design.design(), Design.EMPTY)) : design;
+    }
+
+    /// @param stored the design that the files were imported into
+    Design concealed(String name, Design imported, Design stored) {
+        Secrets secrets = new Secrets();
+        Design concealed = secrets.concealed(imported, stored, ProfileOption.usable(imported, name).agents());
+        tell(name, secrets.notice().stream().toList());
+        return concealed;
+    }
+
+    /// The same for both sides of a change script.
+    Pair concealed(Pair pair) {
+        Secrets secrets = new Secrets();
+        Map<String, String> agents = ProfileOption.usable(pair.after(), pair.designFile()).agents();
+        Design stored = !pair.isOfCluster() ? pair.before() : pair.leadsToCluster() ? Design.EMPTY : pair.after();
+        Design before = pair.isOfCluster() ? secrets.concealed(pair.before(), stored, agents) : pair.before();
+        Design after = pair.leadsToCluster() ? secrets.concealed(pair.after(), stored, agents) : pair.after();
+        tell(pair.designFile(), secrets.notice().stream().toList());
+        return new Pair(before, after, pair.status(), pair.designFile(), pair.isOfCluster(), pair.leadsToCluster());
+    }
+
     /// Two designs to be compared. One that comes from the files of a cluster keeps of the other what such files do not say: machines, racks,
     /// power, and the names of secrets.
     Pair readPair(String before, String after) throws Refusal, IOException, UnusableFileException {
@@ -203,13 +240,15 @@ final class DesignFiles {
         boolean nowIsDesign = DesignText.looksLikeDesign(now.getFirst().text());
         Optional<XmlElement> status = Importer.status(old);
         Design earlier = status.filter(_ -> nowIsDesign).map(cib -> RemovedNodes.withEntriesFrom(cib, both.getFirst())).orElse(both.getFirst());
-        return new Pair(earlier, both.getLast(), status, nowIsDesign ? after : before, !DesignText.looksLikeDesign(old.getFirst().text()));
+        return new Pair(earlier, both.getLast(), status, nowIsDesign ? after : before, !DesignText.looksLikeDesign(old.getFirst().text()),
+                !nowIsDesign);
     }
 
     /// @param status how the cluster of the first stands, if its files say so
     /// @param designFile the file that the settings of the second come from
     /// @param isOfCluster whether the first comes from a cluster's files
-    record Pair(Design before, Design after, Optional<XmlElement> status, String designFile, boolean isOfCluster) {
+    /// @param leadsToCluster whether the second does
+    record Pair(Design before, Design after, Optional<XmlElement> status, String designFile, boolean isOfCluster, boolean leadsToCluster) {
     }
 
     private List<Design> comparable(String before, String after, List<NamedText> old, List<NamedText> now) throws Refusal, IOException, UnusableFileException {
@@ -350,7 +389,8 @@ final class DesignFiles {
     }
 
     /// @throws Refusal if a file is there that is no design: an import is never overwritten by a design
-    void write(String name, Named design) throws Refusal, IOException {
+    void write(String name, Named edited) throws Refusal, IOException {
+        Named design = concealed(edited);
         if (name.equals(STANDARD)) {
             streams.out().print(DesignText.write(design.design(), design.comments()));
             return;
@@ -358,7 +398,7 @@ final class DesignFiles {
         requireDesign(name);
         Path path = Path.of(name);
         if (!isInput(path, design.files().stream().map(NamedText::name).toList())) {
-            writeText(name, DesignText.write(design.design(), design.comments()), false);
+            holding(design.design()).writeText(name, DesignText.write(design.design(), design.comments()), false);
             return;
         }
         Path turn = path.resolveSibling("." + path.getFileName() + ".lock");
@@ -377,7 +417,8 @@ final class DesignFiles {
 
     private void save(Path file, Named design) throws IOException {
         Optional<NamedText> read = design.files().stream().filter(each -> each.name().equals(FileNames.of(file))).findFirst();
-        OutputFiles outputs = Places.ofUser().outputFiles().expecting(target -> read.isEmpty() || isStill(target, read.get().text()));
+        OutputFiles outputs = Places.ofUser().outputFiles().holding(design.design())
+                .expecting(target -> read.isEmpty() || isStill(target, read.get().text()));
         outputs.saveDesign(file, DesignText.write(design.design(), design.comments())).ifPresent(this::warn);
     }
 
@@ -427,7 +468,8 @@ final class DesignFiles {
         if (name.equals(STANDARD)) {
             writeText(name, text, false);
         } else {
-            Places.ofUser().outputFiles().expecting(target -> isStill(target, read)).rewrite(Path.of(name), text).ifPresent(this::warn);
+            Places.ofUser().outputFiles().holding(source).expecting(target -> isStill(target, read))
+                    .rewrite(Path.of(name), text).ifPresent(this::warn);
         }
     }
 
@@ -451,7 +493,7 @@ final class DesignFiles {
             streams.out().flush();
             return;
         }
-        OutputFiles outputs = Places.ofUser().outputFiles();
+        OutputFiles outputs = Places.ofUser().outputFiles().holding(source);
         Optional<String> kept = executable ? outputs.writeScript(Path.of(name), text) : outputs.writeText(Path.of(name), text);
         kept.ifPresent(this::warn);
     }

@@ -73,7 +73,8 @@ final class DiffCommand implements Callable<Integer> {
         if (runner != null && format != Format.pcs) {
             throw new Refusal("--runner applies only to --format pcs.");
         }
-        DesignFiles.Pair pair = files.readPair(inputs.get(0), inputs.get(1));
+        DesignFiles.Pair read = files.readPair(inputs.get(0), inputs.get(1));
+        DesignFiles.Pair pair = format == Format.pcs ? files.concealed(read) : read;
         Checker checker = search.apply(ProfileOption.checkerOf(pair.after(), pair.designFile(), streams));
         Comparison comparison = pair.isOfCluster() && !clearsSettings
                 ? Comparison.keepingSettings(pair.before(), pair.after(), Status.of(pair.status()), checker)
@@ -113,13 +114,13 @@ final class DiffCommand implements Callable<Integer> {
         comparison.interruptions().forEach(sentence -> streams.notes().println("warning: " + Terminal.line(sentence)));
         comparison.errors().forEach(error -> streams.err().println("error: " + Terminal.line(error)));
         if (runner == null) {
-            files.export(name, scriptText(comparison, comparison.scriptOptions()), true);
+            files.holding(comparison.after()).export(name, scriptText(comparison, comparison.scriptOptions()), true);
             return;
         }
         RunnerFile runnerFile = new RunnerFile(runner);
         String text = scriptText(comparison, comparison.scriptOptions().withRunner(runnerFile.fileName()));
         runnerFile.write(files, name, inputs);
-        files.export(name, text, true);
+        files.holding(comparison.after()).export(name, text, true);
         runnerFile.adviceFor(name).ifPresent(advice -> streams.notes().println("info: " + Terminal.line(advice)));
     }
 

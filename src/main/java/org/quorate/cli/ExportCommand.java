@@ -65,6 +65,7 @@ final class ExportCommand implements Callable<Integer> {
     private static final String PCS = "pcs";
     private static final String REPORT = "report";
     private static final List<String> WITHOUT_HARDWARE = List.of("cib", "pcs", "crmsh");
+    private static final List<String> WITH_VALUES = List.of("cib", "pcs", "crmsh", "ansible", "corosync", "hosts");
     private static final String PNG = "png";
     private static final String PDF = "pdf";
     private static final String CSV = "csv";
@@ -185,7 +186,7 @@ final class ExportCommand implements Callable<Integer> {
         }
         Exporter exporter = Exporters.named(format).orElseThrow(() -> new Refusal("Format " + format + " does not exist. Use one of: "
                 + String.join(", ", formats())));
-        DesignFiles.Named named = read();
+        DesignFiles.Named named = files.concealed(read());
         Checker checker = checker(named);
         Design design = checker.described(targeted(named.design()));
         ExportOptions chosen = options(design, checker);
@@ -211,7 +212,8 @@ final class ExportCommand implements Callable<Integer> {
         if (runnerFile != null) {
             runnerFile.write(files, file, inputs);
         }
-        files.export(file, result.text(), format.equals(PCS) || format.equals(HostsExporter.FORMAT));
+        DesignFiles writer = WITH_VALUES.contains(format) ? files.holding(design) : files;
+        writer.export(file, result.text(), format.equals(PCS) || format.equals(HostsExporter.FORMAT));
         if (format.equals(PCS) && PcsExporter.isGuarded(options)) {
             streams.notes().println("runner: SHA-256 " + Runner.checksum());
             streams.notes().println("  The runner is the generic part of the script. Review it once for each checksum.");

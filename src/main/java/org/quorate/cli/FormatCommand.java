@@ -48,7 +48,7 @@ final class FormatCommand implements Callable<Integer> {
                 isFound = true;
             } else if (!check && (isOther || input.equals("-"))) {
                 files.tell(input, expand ? design.warnings() : DesignText.movedByFormat(design));
-                files.rewrite(input, design.comments().text(), formatted);
+                files.holding(design.design()).rewrite(input, design.comments().text(), formatted);
             }
         }
         return isFound ? ExitCode.FOUND : ExitCode.FINE;

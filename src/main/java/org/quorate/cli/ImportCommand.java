@@ -101,7 +101,7 @@ final class ImportCommand implements Callable<Integer> {
             if (output.equals(DesignFiles.STANDARD) || !Files.exists(Path.of(output))) {
                 Imported cluster = imported(texts);
                 log.add(Severity.INFO, 0, () -> files.tellRuntimeValues(cluster, Design.EMPTY));
-                design = timed(RecordedReplicas.withoutState(cluster.design()), texts);
+                design = timed(concealed(RecordedReplicas.withoutState(cluster.design()), Design.EMPTY), texts);
                 files.write(output, DesignFiles.Named.fresh(output, design));
                 say(ImportSummary.created(design, output.equals(DesignFiles.STANDARD) ? "standard output" : output));
             } else {
@@ -115,6 +115,10 @@ final class ImportCommand implements Callable<Integer> {
         }
         MissingFiles.of(Facts.of(design.topology())).forEach(this::say);
         return ExitCode.FINE;
+    }
+
+    private Design concealed(Design imported, Design stored) {
+        return keepSecrets ? imported : files.logging(log).concealed(output, imported, stored);
     }
 
     private static RecordedTimes recorded(List<NamedText> texts) throws UnusableFileException {
@@ -195,8 +199,9 @@ final class ImportCommand implements Callable<Integer> {
             }
             return design;
         }
-        List<ObjectChange> changes = Differences.between(existing.design(), merged.design());
-        Design design = timed(asks && !changes.isEmpty() ? chosen(existing.design(), merged.design(), changes) : merged.design(), texts);
+        Design updated = concealed(merged.design(), existing.design());
+        List<ObjectChange> changes = Differences.between(existing.design(), updated);
+        Design design = timed(asks && !changes.isEmpty() ? chosen(existing.design(), updated, changes) : updated, texts);
         files.write(output, existing.with(design));
         if (changes.isEmpty()) {
             say("Updated %s.".formatted(output));

@@ -147,8 +147,8 @@ final class LearnCommand implements Callable<Integer> {
             String lesson = Draft.of(broken.design(), good.design()).text();
             Files.createDirectories(folder);
             DesignFile.writeText(folder.resolve("lesson.yaml"), lesson);
-            DesignFile.writeText(folder.resolve("start.yaml"), broken.comments().text());
-            DesignFile.writeText(folder.resolve("solution.yaml"), good.comments().text());
+            DesignFile.writeText(folder.resolve("start.yaml"), broken.comments().text(), broken.design());
+            DesignFile.writeText(folder.resolve("solution.yaml"), good.comments().text(), good.design());
             streams.err().println(Terminal.line(
                     "Replace the placeholders in capitals in %s. Then run: quorate learn --prove %s"
                             .formatted(folder.resolve("lesson.yaml"), folder)));

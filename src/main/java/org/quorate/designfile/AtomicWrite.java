@@ -18,8 +18,13 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -27,6 +32,8 @@ import java.util.regex.Pattern;
 /// Replaces a file's content in one step: temporary file in the same directory, flush to the disk, rename. Whatever
 /// happens meanwhile, the name leads to the whole old content or to the whole new one. The next write in the
 /// directory removes the temporary files of a process that was killed.
+///
+/// A file that gains a password is readable only by its owner from its creation, and so is each backup of a file with passwords.
 public final class AtomicWrite {
 
     private static final int LINKS = 40;
@@ -45,9 +52,12 @@ public final class AtomicWrite {
 
     private final Path target;
     private final Path directory;
+    /// The texts in the content that may be passwords.
+    private final List<String> passwords;
 
-    private AtomicWrite(Path target) {
+    private AtomicWrite(Path target, List<String> passwords) {
         this.target = target;
+        this.passwords = passwords;
         this.directory = target.toAbsolutePath().getParent();
     }
 
@@ -55,22 +65,27 @@ public final class AtomicWrite {
     ///
     /// @throws IOException with a sentence for users; the file is as it was, and no temporary file is left
     public static void replace(Path file, byte[] content) throws IOException {
-        write(file, content, Optional.empty());
+        write(file, content, List.of(), Optional.empty());
     }
 
     /// The same for a text, in UTF-8.
     public static void replace(Path file, String text) throws IOException {
-        replace(file, text.getBytes(StandardCharsets.UTF_8));
+        replace(file, text, List.of());
+    }
+
+    /// The same for a text that contains these passwords.
+    public static void replace(Path file, String text, List<String> passwords) throws IOException {
+        write(file, text.getBytes(StandardCharsets.UTF_8), passwords, Optional.empty());
     }
 
     /// Writes a user's file, unless another program changes it meanwhile.
-    static void write(Path file, byte[] content, Backup backup) throws IOException {
-        write(file, content, Optional.of(backup));
+    static void write(Path file, byte[] content, List<String> passwords, Backup backup) throws IOException {
+        write(file, content, passwords, Optional.of(backup));
     }
 
-    private static void write(Path file, byte[] content, Optional<Backup> backup) throws IOException {
+    private static void write(Path file, byte[] content, List<String> passwords, Optional<Backup> backup) throws IOException {
         try {
-            new AtomicWrite(followed(file.toAbsolutePath())).write(content, backup);
+            new AtomicWrite(followed(file.toAbsolutePath()), passwords).write(content, backup);
         } catch (ChangedException changed) {
             throw new IOException(file + " was changed by another program, so nothing was written. Try again.", changed);
         } catch (IOException | ReadOnlyFileSystemException wrong) {
@@ -81,7 +96,7 @@ public final class AtomicWrite {
     /// Tries the steps of [#write] that can be refused, and changes nothing.
     public static void requireWritable(Path file) throws IOException {
         try {
-            Files.delete(new AtomicWrite(followed(file.toAbsolutePath())).createTemporary());
+            Files.delete(new AtomicWrite(followed(file.toAbsolutePath()), List.of()).createTemporary());
         } catch (IOException | ReadOnlyFileSystemException wrong) {
             throw new IOException(FileTrouble.sentence("written", file, wrong), wrong);
         }
@@ -146,7 +161,34 @@ public final class AtomicWrite {
         if (Files.exists(target) && !Files.isWritable(target)) {
             throw new AccessDeniedException(target.toString());
         }
-        return Files.createFile(hidden());
+        // An existing file may be private.
+        return passwords.isEmpty() && !Files.exists(target) ? Files.createFile(hidden()) : createPrivate(hidden());
+    }
+
+    private static Path createPrivate(Path file) throws IOException {
+        return file.getFileSystem().supportedFileAttributeViews().contains("posix")
+                ? Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")))
+                : Files.createFile(file);
+    }
+
+    /// Creates a backup, and returns when it is on the disk.
+    static void copy(Path source, Path copy, boolean isPrivate) throws IOException {
+        if (isPrivate) {
+            byte[] content = Files.readAllBytes(source);
+            fill(createPrivate(copy), content);
+        } else {
+            Files.copy(source, copy, StandardCopyOption.COPY_ATTRIBUTES);
+            flush(copy);
+        }
+    }
+
+    /// The owner of a file that already has all the passwords has chosen who may read them.
+    private boolean gainsPassword() throws IOException {
+        if (passwords.isEmpty() || !Files.isReadable(target)) {
+            return !passwords.isEmpty();
+        }
+        String old = new String(Files.readAllBytes(target), StandardCharsets.UTF_8);
+        return !passwords.stream().allMatch(old::contains);
     }
 
     private Path hidden() {
@@ -182,7 +224,11 @@ public final class AtomicWrite {
         if (view != null) {
             PosixFileAttributes old = view.readAttributes();
             PosixFileAttributeView next = Files.getFileAttributeView(fresh, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS);
-            Files.setPosixFilePermissions(fresh, old.permissions());
+            Set<PosixFilePermission> permissions = new HashSet<>(old.permissions());
+            if (gainsPassword()) {
+                permissions.retainAll(PosixFilePermissions.fromString("rwx------"));
+            }
+            Files.setPosixFilePermissions(fresh, permissions);
             try {
                 next.setGroup(old.group());
                 next.setOwner(old.owner());
@@ -199,8 +245,7 @@ public final class AtomicWrite {
         Path copy = hidden();
         try {
             if (!kept.equals(target)) {
-                Files.copy(target, copy, StandardCopyOption.COPY_ATTRIBUTES);
-                flush(copy);
+                copy(target, copy, !passwords.isEmpty());
             }
             if (!before.equals(Files.readAttributes(target, STAMP)) && !DesignFile.holds(target, content)) {
                 throw new ChangedException();

@@ -6,6 +6,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.ReadOnlyFileSystemException;
 import java.util.List;
+import org.quorate.model.Design;
 import org.quorate.text.Identifiers;
 
 /// Creates a folder with all its files in one step, and never replaces anything.
@@ -19,20 +20,21 @@ public final class NewFolder {
 
     /// Returns the created folder. Its name gets a number if `name` is in use.
     ///
+    /// @param source the design whose values the files contain
     /// @throws IOException with a sentence for users; nothing is left in `parent`
-    public static Path create(Path parent, String name, List<Entry> entries) throws IOException {
+    public static Path create(Path parent, String name, List<Entry> entries, Design source) throws IOException {
         Path folder = parent.resolve(Identifiers.unique(name, 2, each -> !Files.exists(parent.resolve(each), LinkOption.NOFOLLOW_LINKS)));
         try {
-            return fillAndRename(Files.createTempDirectory(parent, ".quorate-"), entries, folder);
+            return fillAndRename(Files.createTempDirectory(parent, ".quorate-"), entries, folder, source);
         } catch (IOException | ReadOnlyFileSystemException failure) {
             throw new IOException(FileTrouble.sentence("written", folder, failure), failure);
         }
     }
 
-    private static Path fillAndRename(Path temporary, List<Entry> entries, Path folder) throws IOException {
+    private static Path fillAndRename(Path temporary, List<Entry> entries, Path folder, Design source) throws IOException {
         try {
             for (Entry entry : entries) {
-                DesignFile.writeText(temporary.resolve(entry.name()), entry.text());
+                DesignFile.writeText(temporary.resolve(entry.name()), entry.text(), source);
                 if (entry.isExecutable()) {
                     DesignFile.makeExecutable(temporary.resolve(entry.name()));
                 }

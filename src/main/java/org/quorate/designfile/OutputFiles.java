@@ -6,11 +6,12 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.quorate.cib.WithheldValues;
+import org.quorate.model.Design;
 
 /// Writes exports, designs and other results without losing the user's files.
 ///
@@ -20,20 +21,27 @@ public final class OutputFiles {
 
     private final OutputChecksums checksums;
     private final Predicate<Path> isAsRead;
+    private final List<String> passwords;
 
     /// @param checksumFile records what Quorate wrote; without it, every replaced file gets a numbered copy
     public OutputFiles(Path checksumFile) {
-        this(new OutputChecksums(checksumFile), _ -> true);
+        this(new OutputChecksums(checksumFile), _ -> true, List.of());
     }
 
-    private OutputFiles(OutputChecksums checksums, Predicate<Path> isAsRead) {
+    private OutputFiles(OutputChecksums checksums, Predicate<Path> isAsRead, List<String> passwords) {
         this.checksums = checksums;
         this.isAsRead = isAsRead;
+        this.passwords = passwords;
     }
 
     /// Saves an edited file only if it still has the content that was read. The test is part of the write, so no change slips past it.
     public OutputFiles expecting(Predicate<Path> isAsRead) {
-        return new OutputFiles(checksums, isAsRead);
+        return new OutputFiles(checksums, isAsRead, passwords);
+    }
+
+    /// Writes files that contain the values of a design. If one may be a password, only the owner can read the files.
+    public OutputFiles holding(Design design) {
+        return new OutputFiles(checksums, isAsRead, WithheldValues.texts(design.topology()));
     }
 
     /// Returns a message for the user if a numbered copy was kept.
@@ -41,7 +49,7 @@ public final class OutputFiles {
     /// @throws IOException with a sentence for users; the file is unchanged
     public Optional<String> write(Path file, byte[] content) throws IOException {
         List<String> messages = new ArrayList<>();
-        AtomicWrite.write(file, content, target -> backup(file, target, content, messages));
+        AtomicWrite.write(file, content, passwords, target -> backup(file, target, content, messages));
         checksums.add(file, content);
         return messages.stream().findFirst();
     }
@@ -67,7 +75,7 @@ public final class OutputFiles {
     /// Writes the new version of a file that the user edits. The old version becomes `NAME.bak`, whoever wrote it.
     public Optional<String> rewrite(Path file, String text) throws IOException {
         List<String> messages = new ArrayList<>();
-        AtomicWrite.write(file, text.getBytes(StandardCharsets.UTF_8), target -> {
+        AtomicWrite.write(file, text.getBytes(StandardCharsets.UTF_8), passwords, target -> {
             if (!isAsRead.test(target)) {
                 throw new AtomicWrite.ChangedException();
             }
@@ -116,12 +124,11 @@ public final class OutputFiles {
     }
 
     /// Copies `source` to the first free numbered name beside `target`, unless an earlier copy has the same content.
-    private static Path numberedCopy(Path source, Path target) throws IOException {
+    private Path numberedCopy(Path source, Path target) throws IOException {
         for (int number = 1;; number++) {
             Path copy = numbered(target, number);
             try {
-                Files.copy(source, copy, StandardCopyOption.COPY_ATTRIBUTES);
-                AtomicWrite.flush(copy);
+                AtomicWrite.copy(source, copy, !passwords.isEmpty());
                 return copy;
             } catch (FileAlreadyExistsException taken) {
                 if (Files.isRegularFile(copy, LinkOption.NOFOLLOW_LINKS) && Files.isReadable(copy) && Files.mismatch(source, copy) < 0) {

@@ -48,7 +48,7 @@ public final class ScriptedChange {
         Design withState = after.withTopology(
                 RuntimeValues.withNamedStateOf(RuntimeValues.withUnchangedState(after.topology(), before.topology()), before.topology()));
         deployed = InitialDefaults.afterChangeOf(before, OperatorSettings.keep(kept(), withState));
-        changes = Differences.between(before, withState);
+        changes = Differences.between(described.apply(before), described.apply(withState));
     }
 
     Design before() {
@@ -87,7 +87,8 @@ public final class ScriptedChange {
             return changes;
         }
         Set<ObjectKey> listed = changes.stream().map(ObjectChange::key).collect(Collectors.toSet());
-        return Differences.between(before, deployed).stream().filter(change -> listed.contains(change.key())).toList();
+        return Differences.between(described.apply(before), described.apply(deployed)).stream()
+                .filter(change -> listed.contains(change.key())).toList();
     }
 
     ExportResult script(Design earlier, Design later, ExportOptions options) {

@@ -7,12 +7,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.quorate.agents.SecretParameters;
+import org.quorate.agents.Disclosure;
+import org.quorate.agents.StoredValue;
+import org.quorate.agents.StoredValue.Part;
 import org.quorate.cib.SecretPlaceholder;
+import org.quorate.cib.Secrets;
 import org.quorate.cib.XmlElement;
 import org.quorate.cib.XmlText;
 import org.quorate.finding.UnusableFileException;
-import org.quorate.model.ElementId;
 import org.quorate.model.Value;
 
 /// The secrets of two CIBs that are compared. An import of each alone would give different passwords the same name, and would leave open
@@ -68,29 +70,29 @@ public final class ChangedSecrets {
         Map<String, String> attributes = new LinkedHashMap<>(element.attributes());
         String parameter = isOfAlert(element) ? "value" : element.attribute("name").orElse("");
         String text = element.attribute("value").orElse("");
-        boolean usual =
-                agent.equals(ALERT) ? SecretParameters.isSecretOfAlert(parameter, text) : SecretParameters.isSecret(parameter, text);
-        if (usual || !text.isEmpty() && marked.has(agent, parameter)) {
-            String key = owner + "-" + parameter;
-            boolean known = old.getOrDefault(key, List.of()).contains(text);
-            boolean changed = !known && old.containsKey(key) && met != old;
-            List<String> values = (known ? old : met).computeIfAbsent(key, _ -> new ArrayList<>());
-            if (!values.contains(text)) {
-                values.add(text);
-            }
-            // the import names the usual ones that are as before
-            if (!SecretPlaceholder.isKeptOutside(text) && (usual ? changed : SecretPlaceholder.parse(text).isEmpty())) {
-                int number = values.indexOf(text) + 1;
-                attributes.put("value", placeholder(key + (changed ? "-new" : "") + (number > 1 ? "-" + number : "")));
-            }
+        StoredValue value = new StoredValue(owner, Optional.empty(), agent.equals(ALERT), parameter, text);
+        List<Part> passwords = Disclosure.passwords(value);
+        if (!passwords.isEmpty()) {
+            attributes.put("value", value.replacing(passwords, part -> named(part, met)));
+        } else if (!text.isEmpty() && marked.has(agent, parameter) && !SecretPlaceholder.isKeptOutside(text)) {
+            String placeholder = named(value.whole(false), met);
+            attributes.put("value", SecretPlaceholder.parse(text).isPresent() ? text : placeholder);
         }
         return new XmlElement(element.name(), attributes,
                 element.children().stream().map(child -> renamed(child, owner, agent, met)).toList());
     }
 
-    private static String placeholder(String wanted) {
-        String name = wanted.replaceAll("[^A-Za-z0-9._-]", "-");
-        return SecretPlaceholder
-                .of(new Value.Secret(Stream.of(name, "secret" + name).filter(ElementId::isValid).findFirst().orElse("secret-new")));
+    /// The import names the passwords that it recognises and that are as before.
+    private String named(Part part, Map<String, List<String>> met) {
+        String key = part.secretName();
+        boolean known = old.getOrDefault(key, List.of()).contains(part.text());
+        boolean changed = !known && old.containsKey(key) && met != old;
+        List<String> values = (known ? old : met).computeIfAbsent(key, _ -> new ArrayList<>());
+        if (!values.contains(part.text())) {
+            values.add(part.text());
+        }
+        int number = values.indexOf(part.text()) + 1;
+        String name = Secrets.validName(key + (changed ? "-new" : "") + (number > 1 ? "-" + number : ""));
+        return part.isPassword() && !changed ? part.text() : SecretPlaceholder.of(new Value.Secret(name));
     }
 }

@@ -261,7 +261,7 @@ public final class Importer {
     private static Design asCluster(Design existing, Imported imported, UnaryOperator<Design> survey) {
         Design configured = reimported(existing, imported);
         Design merged = Merged.of(existing, survey.apply(configured)).design();
-        Elements elements = KeptPasswords.restore(merged.topology().elements(), existing.topology());
+        Elements elements = SecretNames.withKeptPasswords(merged.topology().elements(), existing.topology());
         return merged.withTopology(
                 merged.topology().withElements(Machines.onlyWhereKnown(elements, existing.topology(), configured.topology())));
     }

@@ -77,7 +77,8 @@ final class Reimport {
         Elements elements = Elements.of(all);
         Set<ElementId> gone = new LinkedHashSet<>(before.elements().ids());
         gone.removeAll(elements.ids());
-        Topology after = new Topology(elements, cluster(before.cluster(), imported.design().topology().cluster()), before.intentions());
+        Cluster fresh = SecretNames.kept(before.cluster(), imported.design().topology().cluster());
+        Topology after = new Topology(elements, cluster(before.cluster(), fresh), before.intentions());
         Diagram diagram = gone.isEmpty() ? existing.diagram() : existing.diagram().without(gone);
         return RuntimeValues.imported(existing.withTopology(after).withDiagram(diagram), existing);
     }
@@ -92,7 +93,8 @@ final class Reimport {
         imported.design().topology().all(ClusterElement.class).forEach(element -> {
             Optional<ClusterElement> known = Optional.ofNullable(existingByKey.get(keys.next(element, element.name())))
                     .or(() -> nodeId(element).map(byId::get)).or(() -> takeRenamed(unnamed, element)).or(() -> renamedNode(element));
-            Element now = known.<Element>map(old -> sameOr(old, updated(old, unsaid.kept(old, element)))).orElseGet(() -> added(element));
+            Element now = known.<Element>map(old -> sameOr(old, updated(old, SecretNames.kept(old, unsaid.kept(old, element)))))
+                    .orElseGet(() -> added(element));
             if (now instanceof ClusterNode node) {
                 nodes.put(element.id(), node);
             }
@@ -180,8 +182,8 @@ final class Reimport {
             case QuorumDevice device -> Components.with(withId(device, known.id()).withPlace(((QuorumDevice) known).place()), "name", known.name());
             case Primitive primitive when known instanceof Primitive old -> primitive(old, primitive);
             case Primitive primitive -> withId(withOwnMachine(primitive), known.id());
-            case Clone clone when known instanceof Clone old -> SecretNames.kept(old, withId(clone.withReplicas(old.replicas()), old.id()));
-            default -> SecretNames.kept(known, withId(fresh, known.id()));
+            case Clone clone when known instanceof Clone old -> withId(clone.withReplicas(old.replicas()), old.id());
+            default -> withId(fresh, known.id());
         };
     }
 
@@ -200,7 +202,7 @@ final class Reimport {
     }
 
     private Primitive primitive(Primitive old, Primitive fresh) {
-        Primitive named = (Primitive) SecretNames.kept(old, withId(fresh, old.id()));
+        Primitive named = (Primitive) withId(fresh, old.id());
         Optional<ElementId> machine = fresh.machine().isEmpty() ? Optional.empty() : old.machine().or(() -> machineFor(fresh));
         return named.withMachine(machine).withWiring(old.wiring()).withTimes(old.times());
     }

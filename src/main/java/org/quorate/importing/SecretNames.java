@@ -1,80 +1,99 @@
 package org.quorate.importing;
 
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
-import org.quorate.agents.SecretParameters;
+import org.quorate.agents.Disclosure;
+import org.quorate.agents.OptionList;
+import org.quorate.agents.StoredValue;
 import org.quorate.cib.SecretPlaceholder;
-import org.quorate.model.Alert;
+import org.quorate.cib.StoredValues;
+import org.quorate.model.Cluster;
 import org.quorate.model.ClusterElement;
 import org.quorate.model.Components;
-import org.quorate.model.Nv;
-import org.quorate.model.NvSet;
-import org.quorate.model.Operations;
-import org.quorate.model.Primitive;
-import org.quorate.model.Resource;
-import org.quorate.model.Template;
-import org.quorate.model.Value;
+import org.quorate.model.Element;
+import org.quorate.model.Elements;
+import org.quorate.model.Topology;
 
-/// The names that a design gave to secrets, kept when the same parameters are imported again.
+/// Prevents false drift where a design or an import has a secret, whose text cannot be compared.
 final class SecretNames {
+
+    private record Place(String owner, String name) {
+
+        Place(StoredValue value) {
+            this(value.owner(), value.name());
+        }
+    }
 
     private SecretNames() {
     }
 
-    /// The parts of an element that can hold secrets, with the names that an older state of the same element has for them.
-    static ClusterElement kept(ClusterElement old, ClusterElement fresh) {
-        return switch (fresh) {
-            case Primitive primitive when old instanceof Primitive known -> primitive
-                    .withInstanceAttributes(kept(known.instanceAttributes(), primitive.instanceAttributes()))
-                    .withOperationSet(kept(known.operationSet(), primitive.operationSet()));
-            case Template template when old instanceof Template known -> template
-                    .withInstanceAttributes(kept(known.instanceAttributes(), template.instanceAttributes()))
-                    .withOperationSet(kept(known.operationSet(), template.operationSet()));
-            case Resource resource when old instanceof Resource known && known.getClass() == resource.getClass() ->
-                    resource.withInstanceAttributes(kept(known.instanceAttributes(), resource.instanceAttributes()));
-            case Alert alert when old instanceof Alert known -> alert.withInstanceAttributes(kept(known.instanceAttributes(), alert.instanceAttributes()))
-                    .withRecipients(IntStream.range(0, alert.recipients().size())
-                            .mapToObj(index -> kept(known, index, alert.recipients().get(index))).toList());
-            default -> fresh;
-        };
+    /// Gives imported values the secrets that the design has for them. A password that the import has kept on request stays.
+    static ClusterElement kept(ClusterElement own, ClusterElement fresh) {
+        return withOwn(fresh, own, SecretNames::isSecretInDesign);
     }
 
-    private static Operations kept(Operations old, Operations fresh) {
-        return fresh.withList(fresh.list().stream().map(operation -> old.list().stream()
-                .filter(known -> known.name().equals(operation.name()) && known.interval().equals(operation.interval())).findFirst()
-                .map(known -> operation.withAttributes(kept(known.attributes(), operation.attributes()))).orElse(operation)).toList());
+    static Cluster kept(Cluster own, Cluster fresh) {
+        return withOwn(Topology.EMPTY.withCluster(fresh), Topology.EMPTY.withCluster(own), SecretNames::isSecretInDesign).cluster();
     }
 
-    private static Alert.Recipient kept(Alert old, int index, Alert.Recipient fresh) {
-        return old.recipients().stream().filter(known -> known.value().equals(fresh.value())).findFirst()
-                .or(() -> withSecretAddress(old, index, fresh))
-                .map(known -> Components.with(fresh, "value", known.value())
-                        .withInstanceAttributes(kept(known.instanceAttributes(), fresh.instanceAttributes()))).orElse(fresh);
+    /// Puts the design's password in the place of each secret that the import has created.
+    static Elements withKeptPasswords(Elements imported, Topology design) {
+        List<ClusterElement> restored = new ArrayList<>();
+        for (ClusterElement fresh : imported.of(ClusterElement.class).toList()) {
+            design.find(fresh.id(), ClusterElement.class).filter(own -> !own.equals(fresh))
+                    .ifPresent(own -> restored.add(withOwn(fresh, own, SecretNames::isSecretInImport)));
+        }
+        return imported.with(restored);
     }
 
-    /// Addresses that are secrets cannot be compared, so such a recipient is known by its id, or else by its position.
-    private static Optional<Alert.Recipient> withSecretAddress(Alert old, int index, Alert.Recipient fresh) {
-        return old.recipients().stream().filter(known -> known.id().isPresent() && known.id().equals(fresh.id())).findFirst()
-                .or(() -> old.recipients().stream().skip(index).findFirst().filter(known -> known.id().equals(fresh.id())))
-                .filter(known -> Stream.of(known, fresh).allMatch(each -> SecretPlaceholder.parse(each.value()).isPresent()));
+    private static boolean isSecretInDesign(StoredValue fresh, String own) {
+        return standsFor(own, fresh.text()) && Disclosure.passwords(fresh).isEmpty();
     }
 
-    private static List<NvSet> kept(List<NvSet> old, List<NvSet> fresh) {
-        return fresh.stream().map(set -> set.withPairs(set.pairs().stream().map(pair -> kept(old, pair)).toList())).toList();
+    private static boolean isSecretInImport(StoredValue fresh, String own) {
+        return !SecretPlaceholder.isIn(own) && standsFor(fresh.text(), own);
     }
 
-    private static Nv kept(List<NvSet> old, Nv pair) {
-        Optional<Value> known = old.stream().flatMap(set -> set.pair(pair.name()).stream()).map(Nv::value)
-                .filter(Value.Secret.class::isInstance).findFirst();
-        return known.isPresent() && (pair.value() instanceof Value.Secret || isUndetected(pair))
-                ? new Nv(pair.name(), known.get(), pair.id()) : pair;
+    private static ClusterElement withOwn(ClusterElement fresh, ClusterElement own, BiPredicate<StoredValue, String> isSame) {
+        Element renamed = own.name().equals(fresh.name()) ? own : (Element) Components.with((Record) own, "name", fresh.name());
+        return withOwn(alone(fresh), alone(renamed), isSame).find(fresh.id(), ClusterElement.class).orElseThrow();
     }
 
-    /// Any parameter can be a secret in a design, but an import recognises only the usual ones.
-    private static boolean isUndetected(Nv pair) {
-        return pair.text().filter(text -> !text.isEmpty() && !SecretPlaceholder.isKeptOutside(text)
-                && !SecretParameters.isSecret(pair.name(), text)).isPresent();
+    private static Topology alone(Element element) {
+        return Topology.EMPTY.withElements(Elements.of(List.of(element)));
+    }
+
+    /// Of several values with one name, such as those in sets with rules, each of the design's is used once.
+    private static Topology withOwn(Topology imported, Topology design, BiPredicate<StoredValue, String> isSame) {
+        Map<Place, List<String>> unused = new HashMap<>();
+        StoredValues.of(design).forEach(value -> unused.computeIfAbsent(new Place(value), _ -> new ArrayList<>()).add(value.text()));
+        return StoredValues.changed(imported, fresh -> {
+            List<String> candidates = unused.getOrDefault(new Place(fresh), new ArrayList<>());
+            if (candidates.remove(fresh.text())) {
+                return fresh.text();
+            }
+            Optional<String> own = candidates.stream().filter(text -> isSame.test(fresh, text)).findFirst();
+            own.ifPresent(candidates::remove);
+            return own.orElse(fresh.text());
+        });
+    }
+
+    /// Whether a text with secrets becomes the other text if they are filled in. A secret among options stands for one of them.
+    private static boolean standsFor(String withSecrets, String text) {
+        if (!SecretPlaceholder.isIn(withSecrets) || text.isEmpty() || SecretPlaceholder.isKeptOutside(text)) {
+            return false;
+        }
+        if (SecretPlaceholder.parse(withSecrets).isPresent()) {
+            return true;
+        }
+        List<String> patterns = OptionList.words(withSecrets);
+        List<String> words = OptionList.words(text);
+        return patterns.size() == words.size()
+                && IntStream.range(0, words.size()).allMatch(index -> SecretPlaceholder.covers(patterns.get(index), words.get(index)));
     }
 }

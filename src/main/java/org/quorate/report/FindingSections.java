@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.quorate.export.pcs.command.Secrets;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
 import org.quorate.model.Elements;
@@ -123,7 +124,7 @@ final class FindingSections {
     private Optional<List<Object>> passwords() {
         List<String> owners = review.changes().map(changes -> changes.comparison().before()).orElse(review.design()).topology()
                 .all(Primitive.class).filter(primitive -> primitive.instanceAttributes().stream().flatMap(set -> set.pairs().stream())
-                        .anyMatch(pair -> pair.value() instanceof Value.Secret))
+                        .anyMatch(pair -> pair.value() instanceof Value.Secret || pair.text().filter(Secrets::hasPlaceholder).isPresent()))
                 .map(Primitive::name).toList();
         return owners.isEmpty() || !review.isOfCluster() ? Optional.empty()
                 : Optional.of(List.of(("Passwords are set as parameters of %s. Anyone with a copy of the CIB can read them, "

@@ -95,6 +95,11 @@ public final class Checker {
         return editPath;
     }
 
+    /// Returns the descriptions of the user's own agents.
+    public Map<String, String> agents() {
+        return agents;
+    }
+
     /// The design with the user's own agents, so that its facts and predictions know them too.
     public Design described(Design design) {
         return agents.isEmpty() ? design : design.withTopology(design.topology().withOwnAgents(agents));

@@ -7,7 +7,10 @@ HIDDEN_NAMES_FILE = "hidden"
 # A shorter secret is masked only where it is a whole value
 SHORTEST_SECRET_WITHIN = 8
 
-SECRET_WORDS = r"password|passwd|passphrase|passcode|pass|pwd|secret|secret[_-]?key|private[_-]?key|api[_-]?key|token"
+SECRET_WORDS = (
+    r"password|passwd|passphrase|passcode|pass|pwd|secret|secret[_-]?key|private[_-]?key|api[_-]?key|token"
+    r"|secret[_-]access[_-]key|erlang[_-]cookie|(?:db|require|admin|root)pass"
+)
 SECRET_NAME = re.compile(r"(?i)(.*[_-])?(" + SECRET_WORDS + r"|community|hexadecimal[_-]kg)|.*(password|passwd)")
 SECRET_VALUE = re.compile(
     "|".join(

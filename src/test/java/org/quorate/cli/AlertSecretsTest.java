@@ -83,6 +83,6 @@ class AlertSecretsTest {
     void aShortPasswordOptionBecomesASecret() {
         Answer answer = Answer.to("import", "secret-short-forms.crm", "-o", "-");
 
-        assertThat(answer.out()).contains("{secret: job-cmdline_options}").doesNotContain("MARKER");
+        assertThat(answer.out()).contains("-u report -pQUORATE-SECRET(job-cmdline_options-p)").doesNotContain("MARKER");
     }
 }

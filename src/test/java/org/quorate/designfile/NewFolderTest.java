@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.quorate.model.Design;
 
 class NewFolderTest {
 
@@ -15,8 +16,8 @@ class NewFolderTest {
 
     @Test
     void anExistingFolderIsKept(@TempDir Path parent) throws IOException {
-        Path first = NewFolder.create(parent, "shop", List.of(SCRIPT));
-        Path second = NewFolder.create(parent, "shop", List.of(new NewFolder.Entry("run.sh", "second", false)));
+        Path first = NewFolder.create(parent, "shop", List.of(SCRIPT), Design.EMPTY);
+        Path second = NewFolder.create(parent, "shop", List.of(new NewFolder.Entry("run.sh", "second", false)), Design.EMPTY);
 
         assertThat(first.resolve("run.sh")).isExecutable().hasContent("first");
         assertThat(second.resolve("run.sh")).hasContent("second");
@@ -27,7 +28,8 @@ class NewFolderTest {
     void aFailureLeavesNothing(@TempDir Path parent) {
         List<NewFolder.Entry> entries = List.of(SCRIPT, new NewFolder.Entry("missing/file", "", false));
 
-        assertThatIOException().isThrownBy(() -> NewFolder.create(parent, "shop", entries)).withMessageContaining("shop cannot be written");
+        assertThatIOException().isThrownBy(() -> NewFolder.create(parent, "shop", entries, Design.EMPTY))
+                .withMessageContaining("shop cannot be written");
         assertThat(parent).isEmptyDirectory();
     }
 }

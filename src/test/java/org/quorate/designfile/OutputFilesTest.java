@@ -10,6 +10,7 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -125,7 +126,7 @@ class OutputFilesTest {
         Files.writeString(file(), "design");
         AtomicWrite.Backup disturbed = target -> DesignFile.plainBackup(Files.writeString(target, "theirs!"));
 
-        assertThatIOException().isThrownBy(() -> AtomicWrite.write(file(), new byte[] {'x'}, disturbed))
+        assertThatIOException().isThrownBy(() -> AtomicWrite.write(file(), new byte[] {'x'}, List.of(), disturbed))
                 .withMessageContaining("out was changed by another program, so nothing was written");
 
         assertThat(contents()).isEqualTo(Map.of("out", "theirs!"));

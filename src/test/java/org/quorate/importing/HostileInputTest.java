@@ -13,6 +13,7 @@ import org.quorate.export.ExportOptions;
 import org.quorate.export.cib.CibExporter;
 import org.quorate.finding.FileProblem;
 import org.quorate.finding.UnusableFileException;
+import org.quorate.model.Bundle;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.Primitive;
@@ -144,9 +145,9 @@ class HostileInputTest {
                 <cib><configuration><resources>
                 <bundle id="b"><podman image="i" options="-e MODE=fast --env DB_PASSWORD=hunter2 -e'API_TOKEN=x' --env-file=PASSWORD=none"/></bundle>
                 </resources></configuration></cib>""");
-        assertThat(imported.problems()).extracting(FileProblem::toString).containsExactly(
-                "The options of bundle b pass DB_PASSWORD to the container in plain text, and it stays in the design. Move it to a file and use --env-file.",
-                "The options of bundle b pass API_TOKEN to the container in plain text, and it stays in the design. Move it to a file and use --env-file.");
+        assertThat(imported.problems()).extracting(FileProblem::toString)
+                .containsExactly("Secrets are replaced by placeholders: b-options-DB_PASSWORD, b-options, b-options-env-file.");
+        assertThat(imported.design().topology().all(Bundle.class).toList()).asString().contains("-e MODE=fast").doesNotContain("hunter2");
     }
 
     private static Imported read(String text) throws UnusableFileException {

@@ -56,6 +56,16 @@ class HouseRulesTest {
     }
 
     @Test
+    void aFindingQuotesNoWithheldValue() throws UnusableFileException, IOException {
+        Path own = Files.writeString(folder.resolve("own.yaml"), """
+                rules: [{rule: OWN-1, says: Use the shared login., for: resources, require: {parameters.dsn: shared}}]""");
+        Design design = design("cluster: {resources: [{primitive: db, agent: 'ocf:site:db', parameters: {dsn: hunter2}}]}");
+
+        assertThat(new Profiles(STANDARD, Optional.of(own), own).checker(design, Optional.empty()).check(design).findings())
+                .flatExtracting(Finding::because).contains("parameters.dsn is (withheld); expected: shared.");
+    }
+
+    @Test
     void everyVirtualDomainHasAllowMigrate() throws UnusableFileException, IOException {
         assertThat(found("SHOP-1", """
                 cluster:

@@ -11,6 +11,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentBehaviour;
 import org.quorate.agents.Asset;
+import org.quorate.agents.OptionList;
+import org.quorate.agents.SecretParameters;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Primitive;
 import org.quorate.model.Topology;
@@ -83,7 +85,8 @@ public record Prerequisite(Primitive user, String what, Primitive bringer, Strin
     /// Each parameter with an absolute path counts as a use.
     private static Stream<String> used(Primitive primitive, AgentBehaviour agent) {
         Stream<String> paths = primitive.instanceAttributes().stream().flatMap(set -> set.pairs().stream())
-                .flatMap(pair -> pair.text().stream()).filter(text -> text.startsWith("/"));
+                .flatMap(pair -> pair.text().filter(text -> text.startsWith("/") && !SecretParameters.isSecret(pair.name()))
+                        .map(text -> OptionList.withoutArguments(pair.name(), text)).stream());
         return Stream.concat(paths, KINDS.stream().flatMap(agent::used));
     }
 

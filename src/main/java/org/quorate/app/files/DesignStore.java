@@ -201,7 +201,7 @@ public final class DesignStore {
                     .formatted(file.getFileName(), broken.problems().getFirst().message()), broken);
         }
         Optional<FileState> read = state.filter(_ -> isKeptIn(file));
-        OutputFiles files = Places.ofUser().outputFiles()
+        OutputFiles files = Places.ofUser().outputFiles().holding(session.design())
                 .expecting(target -> read.isEmpty() || FileState.of(target).map(read.get()::hasContentOf).orElse(true));
         return files.saveDesign(file, text);
     }

@@ -2,11 +2,14 @@ package org.quorate.app.files;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.agents.RuntimeValues;
+import org.quorate.cib.Secrets;
 import org.quorate.cib.XmlElement;
 import org.quorate.export.drift.DriftImport;
+import org.quorate.finding.FileProblem;
 import org.quorate.importing.Imported;
 import org.quorate.importing.Importer;
 import org.quorate.importing.Merged;
@@ -80,7 +83,11 @@ public record Found(List<Import> imports, Optional<Path> folder) {
 
     /// Merges the last import into a design.
     Merged into(Design design) {
-        return DriftImport.into(design, last());
+        Merged merged = DriftImport.into(design, last());
+        Secrets secrets = new Secrets();
+        Design concealed = secrets.concealed(merged.design(), design, Map.of());
+        return new Merged(concealed,
+                Stream.concat(merged.changes().stream(), secrets.notice().map(FileProblem::message).stream()).toList());
     }
 
     /// The cluster with all that only a design of it knows.

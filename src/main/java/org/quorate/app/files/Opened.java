@@ -3,8 +3,11 @@ package org.quorate.app.files;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.quorate.analysis.effective.Observed;
+import org.quorate.cib.Secrets;
 import org.quorate.designfile.DesignFile;
 import org.quorate.designfile.DesignText;
 import org.quorate.designfile.FollowingDevices;
@@ -56,8 +59,16 @@ public record Opened(Design design, Optional<Path> path, Optional<FileState> sta
 
     /// A design without a file: saving asks for one, so that an import never overwrites what it came from.
     public static Opened imported(Found found) {
-        return new Opened(found.design(), Optional.empty(), Optional.empty(), Comments.NONE, FollowingDevices.NONE, Optional.of(found),
-                found.last().problems());
+        Secrets secrets = new Secrets();
+        Design design = secrets.concealed(found.design(), Design.EMPTY, Map.of());
+        return new Opened(design, Optional.empty(), Optional.empty(), Comments.NONE, FollowingDevices.NONE, Optional.of(found),
+                Stream.concat(found.last().problems().stream(), secrets.notice().stream()).toList());
+    }
+
+    /// Returns the design for a comparison. An unedited import gets its secrets again, so that equal names stand for equal values.
+    public Design comparableWith(Opened other, Secrets ofBoth) {
+        return found.filter(cluster -> path.isEmpty() && imported(cluster).design().equals(design))
+                .map(cluster -> ofBoth.concealed(cluster.design(), other.design(), Map.of())).orElse(design);
     }
 
     /// A copy of a text that is in no file yet. Saving keeps its comments and short forms.

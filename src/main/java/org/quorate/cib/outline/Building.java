@@ -147,8 +147,8 @@ final class Building {
     /// @param written of all that was built
     List<LeftOut> leftOut(XmlElement written) {
         List<LeftOut> all = new ArrayList<>(leftOut);
-        List<String> secrets = written.all().flatMap(element -> element.attribute("value").stream()).map(SecretPlaceholder::parse)
-                .flatMap(Optional::stream).map(Value.Secret::name).distinct().sorted().toList();
+        List<String> secrets = written.all().flatMap(element -> element.attributes().values().stream())
+                .flatMap(SecretPlaceholder::namesIn).distinct().sorted().toList();
         if (!secrets.isEmpty()) {
             all.add(SecretPlaceholder.omitted(secrets));
         }

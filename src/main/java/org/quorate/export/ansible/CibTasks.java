@@ -1,15 +1,16 @@
 package org.quorate.export.ansible;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.nodes.Remote;
-import org.quorate.export.ansible.AnsibleText.Expression;
+import org.quorate.cib.SecretPlaceholder;
+import org.quorate.export.pcs.ScriptSnippet;
 import org.quorate.export.pcs.command.PcsPlan.Part;
 import org.quorate.export.pcs.command.PcsPlanner;
 import org.quorate.export.pcs.command.PcsVersion;
@@ -20,6 +21,7 @@ import org.quorate.export.pcs.command.ShellQuoting;
 import org.quorate.export.pcs.command.Spelling;
 import org.quorate.export.pcs.command.Step;
 import org.quorate.model.ElementId;
+import org.quorate.model.Value;
 
 /// Writes the tasks that add what the role has no variables for. Each task changes the CIB in one step.
 ///
@@ -88,8 +90,6 @@ record CibTasks(Facts facts, List<Part> rest, List<Join> joins, PcsVersion versi
             return Optional.empty();
         }
         Secrets secrets = PcsPlanner.secrets(parts);
-        Spelling spelling = new Spelling("pcs -f work.xml", "CIB_file=work.xml cibadmin --modify --allow-create -o %s --xml-text %s",
-                "# %s", true, secrets, version);
         ScriptText script = new ScriptText();
         script.lines("""
                 umask 077
@@ -100,22 +100,24 @@ record CibTasks(Facts facts, List<Part> rest, List<Join> joins, PcsVersion versi
         if (version.hasRoleVariables()) {
             Roles.VARIABLES.forEach(script::line);
         }
-        if (!secrets.names().isEmpty()) {
-            script.line("in_xml() { sed 's/&/\\&amp;/g; s/</\\&lt;/g; s/\"/\\&quot;/g' <<<\"$1\"; }");
-        }
-        script.parts(parts, spelling, "");
+        secrets.names().forEach(variable -> script.line("IFS= read -r " + variable));
+        script.parts(parts, Spelling.excerpt(version), "");
         lastCommands.forEach(script::line);
+        if (!secrets.names().isEmpty()) {
+            script.lines("\n" + ScriptSnippet.read("pcs/fill-secrets.bash"));
+            script.line("fill_secrets work.xml " + String.join(" ", secrets.assignments()));
+        }
         script.lines("""
 
                 crm_diff --no-version --original before.xml --new work.xml >diff.xml || [[ $? == 1 ]]
                 if [[ -s diff.xml ]]; then cibadmin --patch --xml-file diff.xml; fi""");
-        Map<String, Object> task = ShellTask.of(name, List.of(script.result(List.of()).text()), "run_once", true);
-        if (!secrets.names().isEmpty()) {
-            Map<String, Object> environment = new LinkedHashMap<>();
-            secrets.variables().forEach((secret, variable) -> environment.put(variable, new Expression(text.variable(secret))));
-            task.put("environment", environment);
-            task.put("no_log", true);
+        List<String> commands = List.of(script.result(List.of()).text());
+        if (secrets.names().isEmpty()) {
+            return Optional.of(ShellTask.of(name, commands, "run_once", true));
         }
-        return Optional.of(task);
+        // Ansible would put an environment on a command line.
+        String lines = secrets.variables().keySet().stream().map(Value.Secret::new).map(SecretPlaceholder::of)
+                .collect(Collectors.joining("\n"));
+        return Optional.of(ShellTask.of(name, commands, "run_once", true, "no_log", true, "args", Map.of("stdin", lines)));
     }
 }

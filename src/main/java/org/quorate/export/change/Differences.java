@@ -11,6 +11,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.quorate.analysis.nodes.NodeIds;
+import org.quorate.cib.WithheldValues;
 import org.quorate.cib.XmlElement;
 import org.quorate.cib.outline.CibOutline;
 import org.quorate.designfile.ElementEntries;
@@ -50,7 +51,11 @@ public final class Differences {
             Function<ValueKey, List<String>> items) {
 
         Thing(ObjectKey key, Optional<ElementId> element, Map<ValueKey, String> values) {
-            this(key.noun(), key.name(), element, values, values, value -> nameItems(key.type(), value, values));
+            this(key, element, values, values);
+        }
+
+        Thing(ObjectKey key, Optional<ElementId> element, Map<ValueKey, String> values, Map<ValueKey, String> said) {
+            this(key.noun(), key.name(), element, values, said, value -> nameItems(key.type(), value, said));
         }
 
         /// The members of a group stay whole, because their order is the order in which they start.
@@ -61,13 +66,12 @@ public final class Differences {
         }
 
         ObjectChange changed(ObjectKey key, Part part, Kind kind, List<ValueChange> changes) {
-            boolean isOfAlert = key.type() == Type.ALERT || key.type() == Type.RECIPIENT;
-            List<ValueChange> masked = changes.stream().map(value -> value.masked(part, isOfAlert)).toList();
+            List<ValueChange> masked = changes.stream().map(value -> value.masked(part)).toList();
             return new ObjectChange(part, kind, key, noun, name, element, masked);
         }
     }
 
-    /// In the order of the later design; what is gone comes last in its part. No value shows a password.
+    /// In the order of the later design; what is gone comes last in its part. A value shows only what is known to be harmless.
     public static List<ObjectChange> between(Design before, Design after) {
         Differences differences = new Differences();
         differences.add(Part.MACHINE_ROOM, room(before.topology()), room(after.topology()));
@@ -179,10 +183,14 @@ public final class Differences {
             elements.putIfAbsent(ConfigurationValues.key(section.name(), part), outline.origin(part));
             part.all().filter(each -> each != part).forEach(each -> within(outline, elements, each));
         }));
+        Map<ObjectKey, Map<ValueKey, String>> all = ConfigurationValues.of(outline.configuration());
+        Topology masked = WithheldValues.masked(topology);
+        Map<ObjectKey, Map<ValueKey, String>> shown =
+                masked.equals(topology) ? all : ConfigurationValues.of(CibOutline.of(masked, NodeIds.of(masked)).configuration());
         Map<ObjectKey, Thing> things = new LinkedHashMap<>();
-        ConfigurationValues.of(outline.configuration()).forEach((key, values) -> {
+        all.forEach((key, values) -> {
             if (!values.equals(EMPTY_REMOTE_ENTRY) && !(values.isEmpty() && key.name().isEmpty())) {
-                things.put(key, new Thing(key, elements.getOrDefault(key, Optional.empty()), values));
+                things.put(key, new Thing(key, elements.getOrDefault(key, Optional.empty()), values, shown.getOrDefault(key, Map.of())));
             }
         });
         return things;

@@ -8,6 +8,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.quorate.agents.SecretParameters;
 import org.quorate.cib.SecretPlaceholder;
+import org.quorate.cib.WithheldValues;
 
 /// A value that two configurations do not have in common.
 ///
@@ -69,23 +70,26 @@ public record ValueChange(ValueKey key, Optional<String> before, Optional<String
         return key.option().equals("timeout") && Stream.concat(before.stream(), after.stream()).allMatch(NO_TIMEOUT::equals);
     }
 
-    /// The same without a password that somebody could read.
-    ValueChange masked(ObjectChange.Part part, boolean isOfAlert) {
-        // Outside the CIB the section counts: the token of totem is no secret.
-        String parameter = part == ObjectChange.Part.CIB ? key.option() : key.scope() + key.option();
-        Optional<String> old = before.map(value -> masked(parameter, value, isOfAlert));
-        Optional<String> now = after.map(value -> masked(parameter, value, isOfAlert));
-        if (old.equals(before) && now.equals(after) && !old.equals(now)) {
-            return this;
+    /// Says so if the change lies in a withheld part. Also masks a value that the other side makes a secret, and the keys of Corosync.
+    ValueChange masked(ObjectChange.Part part) {
+        Optional<String> old = before.map(value -> masked(part, value));
+        Optional<String> now = after.map(value -> masked(part, value));
+        if (old.equals(now)) {
+            Optional<String> changed = now.map(value -> value.equals(WithheldValues.SECRET) ? "(new secret)" : value + " (changed)");
+            return new ValueChange(key, old, isWithheld(now.orElse("")) ? changed : now);
         }
-        boolean isNewSecret = old.equals(now) && !before.equals(after);
-        return new ValueChange(key, old, isNewSecret ? Optional.of("(new secret)") : now);
+        return old.equals(before) && now.equals(after) ? this : new ValueChange(key, old, now);
     }
 
-    private String masked(String parameter, String value, boolean isOfAlert) {
-        boolean marked = before.filter(ValueChange::namesSecret).or(() -> after.filter(ValueChange::namesSecret)).isPresent();
-        boolean isSecret = isOfAlert ? SecretParameters.isSecretOfAlert(parameter, value) : SecretParameters.isSecret(parameter, value);
-        return !namesSecret(value) && (marked || isSecret) ? "(secret)" : value;
+    private String masked(ObjectChange.Part part, String value) {
+        boolean isMarked = Stream.concat(before.stream(), after.stream()).anyMatch(SecretPlaceholder::standsForSecret);
+        // The section counts: the token of totem is no secret.
+        boolean isKey = part != ObjectChange.Part.CIB && SecretParameters.isSecret(key.scope() + key.option(), value);
+        return !namesSecret(value) && (isMarked || isKey) ? WithheldValues.SECRET : value;
+    }
+
+    private static boolean isWithheld(String value) {
+        return value.contains(WithheldValues.SECRET) || value.contains(WithheldValues.WITHHELD);
     }
 
     private static boolean namesSecret(String value) {

@@ -8,6 +8,7 @@ import java.util.Set;
 import org.quorate.export.InitialDefaults;
 import org.quorate.export.pcs.command.PcsPlan.Part;
 import org.quorate.export.pcs.command.ScriptText;
+import org.quorate.export.pcs.command.Secrets;
 import org.quorate.export.pcs.command.Spelling;
 import org.quorate.export.pcs.command.Step;
 
@@ -15,7 +16,7 @@ import org.quorate.export.pcs.command.Step;
 ///
 /// @param checks the commands that `push` runs before it changes anything
 /// @param replacesDefaults see [InitialDefaults#areReplaced]
-record BuildText(List<Part> parts, Spelling spelling, List<String> checks, boolean replacesDefaults) {
+record BuildText(List<Part> parts, Spelling spelling, Secrets secrets, List<String> checks, boolean replacesDefaults) {
 
     private static final String WITHOUT_SBD = """
             if grep -q 'watchdog-timeout" value="[^0]' new.xml && ! grep -q '"have-watchdog" value="true"' before.xml; then
@@ -40,10 +41,11 @@ record BuildText(List<Part> parts, Spelling spelling, List<String> checks, boole
         if (!inserts().isEmpty()) {
             text.line(INDENTATION + "new_xml() { CIB_file=new.xml cibadmin --modify --allow-create -o \"$1\" --xml-text \"$2\"; }");
         }
-        if (inserts().stream().anyMatch(insert -> spelling.secrets().isIn(insert.xml()))) {
-            text.line(INDENTATION + "in_xml() { sed 's/&/\\&amp;/g; s/</\\&lt;/g; s/\"/\\&quot;/g' <<<\"$1\"; }");
-        }
         text.parts(withDistinctHeadings(), spelling, INDENTATION);
+        if (!secrets.names().isEmpty()) {
+            text.line("");
+            text.inside(spelling.command("fill_secrets new.xml", secrets.assignments()));
+        }
         text.lines("""
 
                     [[ -z ${1-} ]] || restore_agents

@@ -80,10 +80,13 @@ public final class ChangeScript {
     private final Spelling spelling;
     private final ScriptText text = new ScriptText();
     private final RunnerCall runner;
+    private final StoredPasswords stored;
 
-    private ChangeScript(Design before, Design after, List<ObjectChange> changes, List<OperatorSetting> kept,
+    private ChangeScript(Design earlier, Design later, List<ObjectChange> changes, List<OperatorSetting> kept,
             Optional<Observed> status, ExportOptions options) {
-        this.after = after;
+        stored = new StoredPasswords(List.of(earlier, later));
+        Design before = stored.asSecrets(earlier);
+        after = stored.asSecrets(later);
         List<OperatorSetting> endedBySteps = OperatorSettings.endedBySteps(kept, before, after, status);
         this.kept = kept.stream().filter(each -> !isAmong(endedBySteps, each)).toList();
         Design withoutKept = OperatorSettings.hide(kept, before);
@@ -261,7 +264,7 @@ public final class ChangeScript {
 
     /// What prevents harm comes before the first command.
     private void head() {
-        ChangeHeader header = new ChangeHeader(text, corosync, secrets.names());
+        ChangeHeader header = new ChangeHeader(text, corosync, stored.toSupply(secrets));
         header.writeTitle(after.info(), "Changes the %s with pcs %s.".formatted(cluster, version.number()), options, unknownImpact);
         header.writeSteps(steps.all());
         text.list("The new tasks of the design. Where a step covers a task, follow the step:", steps.countedTasks());
@@ -281,6 +284,7 @@ public final class ChangeScript {
         runner.variable("BUILD", "change");
         runner.array("FUNCTIONS", Stream.concat(functions.stream(), parts.isEmpty() ? Stream.empty() : Stream.of(BACK)));
         runner.array("SECRETS", secrets.names().stream());
+        stored.write(text, secrets);
         runner.array("HIDDEN", secretParameters.stream());
         runner.array("RENAMED", renames.words().stream());
         runner.array("REMOVED_NODES", removedNodes.names().stream());

@@ -22,7 +22,7 @@ record EmbeddedCib(CibElements cib) {
         String xml = XmlText.of(configuration,
                 (element, first, last) -> cib.origin().apply(element).ifPresent(id -> origins.add(new Origin(first, last, List.of(id)))));
         origins.sort(Comparator.comparingInt(Origin::firstLine).thenComparingInt(origin -> -origin.lastLine()));
-        text.block(ScriptText.INDENTATION + "new_cib " + secrets.xml(withVisibleCharacters(xml.stripTrailing()), false), origins);
+        text.block(ScriptText.INDENTATION + "new_cib " + secrets.xml(withVisibleCharacters(xml.stripTrailing())), origins);
     }
 
     /// Writes invisible characters as character references. Shell escapes would put all the XML on one line.

@@ -33,6 +33,7 @@ final class GuardedScript {
     private final ExportOptions options;
     private final List<String> refusals;
     private final Optional<EmbeddedCib> embedded;
+    private final StoredPasswords stored;
     private final Spelling spelling;
     private final ScriptText text = new ScriptText();
     private final RunnerCall runner;
@@ -40,7 +41,8 @@ final class GuardedScript {
     /// @param refusals see [PcsRefusals]
     /// @param embedded empty: the script builds the configuration with pcs commands
     GuardedScript(PcsPlan plan, PcsVersion version, Design design, ExportOptions options, List<String> refusals,
-            Optional<EmbeddedCib> embedded) {
+            Optional<EmbeddedCib> embedded, StoredPasswords stored) {
+        this.stored = stored;
         this.plan = plan;
         this.version = version;
         info = design.info();
@@ -83,9 +85,9 @@ final class GuardedScript {
         if (plan.setup().isPresent() || hasNodesToJoin()) {
             sentences.add("First prepare the machines with the host script, from 'quorate export --format hosts'.");
         }
-        if (!plan.secrets().names().isEmpty()) {
+        if (!stored.toSupply(plan.secrets()).isEmpty()) {
             sentences.add("The script reads these secrets from the environment, or asks for them: "
-                    + String.join(", ", plan.secrets().names()) + ".");
+                    + String.join(", ", stored.toSupply(plan.secrets())) + ".");
         }
         return sentences;
     }
@@ -113,6 +115,7 @@ final class GuardedScript {
             runner.array("MANUAL_OPTIONS", made.byHand().stream());
         });
         runner.array("SECRETS", plan.secrets().names().stream());
+        stored.write(text, plan.secrets());
         sentences("FORCED", plan.forced());
         if (!laterStages.isEmpty()) {
             runner.array("LATER_STAGES", laterStages.stream());

@@ -42,7 +42,9 @@ public final class PcsExporter implements Exporter {
     }
 
     @Override
-    public ExportResult export(Design design, ExportOptions options) {
+    public ExportResult export(Design written, ExportOptions options) {
+        StoredPasswords stored = new StoredPasswords(List.of(written));
+        Design design = options.isPartial() ? written : stored.asSecrets(written);
         Adapted adapted = Adapted.of(InitialDefaults.addedTo(design, options), options.target());
         PcsVersion version = adapted.version();
         Topology exported = RunTime.without(adapted.design().topology());
@@ -59,9 +61,9 @@ public final class PcsExporter implements Exporter {
         Optional<EmbeddedCib> embedded = embedsCib
                 ? Optional.of(new EmbeddedCib(CibElements.of(adapted.design().withTopology(exported), ExportOptions.DEFAULT))) : Optional.empty();
         ExportResult script = switch (options.style().orElse(GUARDED)) {
-            case PLAIN -> new PlainScript(plan, version, design, options, refusals)
+            case PLAIN -> new PlainScript(plan, version, design, options, refusals, stored)
                     .render(WatchdogNotice.unchecked(exported, options));
-            case GUARDED -> new GuardedScript(plan, version, design, options, refusals, embedded)
+            case GUARDED -> new GuardedScript(plan, version, design, options, refusals, embedded, stored)
                     .render(WatchdogNotice.checked(exported, "--confirm-watchdog"));
             case String other -> throw new IllegalArgumentException("The pcs script style " + other + " does not exist. Use " + GUARDED + " or " + PLAIN);
         };

@@ -35,23 +35,25 @@ final class PlainScript {
     private final boolean replacesDefaults;
     private final ExportOptions options;
     private final List<String> refusals;
+    private final StoredPasswords stored;
     private final Spelling spelling;
     private final ScriptText text = new ScriptText();
 
-    PlainScript(PcsPlan plan, PcsVersion version, Design design, ExportOptions options, List<String> refusals) {
+    PlainScript(PcsPlan plan, PcsVersion version, Design design, ExportOptions options, List<String> refusals, StoredPasswords stored) {
         this.plan = plan;
         this.version = version;
         info = design.info();
         replacesDefaults = InitialDefaults.areReplaced(design, options);
         this.options = options;
         this.refusals = refusals;
-        spelling = Spelling.spelledOut(plan.secrets(), version);
+        this.stored = stored;
+        spelling = Spelling.spelledOut(version);
     }
 
     ExportResult render(List<String> watchdogNotice) {
         head(watchdogNotice);
         plan.setup().ifPresent(this::setup);
-        new BuildText(parts(false), spelling, portChecks("require_port", false), replacesDefaults).write(text);
+        new BuildText(parts(false), spelling, plan.secrets(), portChecks("require_port", false), replacesDefaults).write(text);
         checkFunctions();
         offlineFunctions();
         text.line("");
@@ -84,7 +86,9 @@ final class PlainScript {
         }
         if (!plan.secrets().names().isEmpty()) {
             ScriptSnippet.functions(text, "checks/secrets.bash");
+            ScriptSnippet.functions(text, "pcs/fill-secrets.bash");
             text.line("");
+            stored.write(text, plan.secrets());
             text.lines(String.join("\n",
                     spelling.command("[[ ${1-} != setup && ${1-} != build ]] || require_secrets", plan.secrets().names())));
         }
@@ -102,8 +106,7 @@ final class PlainScript {
                     allow_missing_agents
                     if ! grep -q '<node ' before.xml; then
                         CIB_file=before.xml cibadmin --replace -o nodes --xml-text %s""".formatted(xml));
-        Spelling onTheCopy = new Spelling("pcs -f before.xml", "CIB_file=before.xml cibadmin --modify --allow-create -o %s --xml-text %s",
-                "# %s", true, plan.secrets(), version);
+        Spelling onTheCopy = Spelling.onFile("before.xml", version);
         parts(true).forEach(part -> text.steps(part.steps(), onTheCopy, INDENTATION.repeat(2)));
         text.line(INDENTATION + "fi");
         if (parts(true).stream().anyMatch(Part::addsRemoteNodes)) {
@@ -116,7 +119,7 @@ final class PlainScript {
     }
 
     private void head(List<String> watchdogNotice) {
-        String variables = plan.secrets().names().stream().map(name -> name + "=... ").collect(Collectors.joining());
+        String variables = stored.toSupply(plan.secrets()).stream().map(name -> name + "=... ").collect(Collectors.joining());
         text.title(info, "Builds the " + plan.cluster() + " with pcs " + version.number() + ". Run as root on "
                 + plan.nodes().stream().map(PcsPlan.Member::name).findFirst().orElse("a cluster node") + ":");
         text.line("#");
@@ -129,10 +132,6 @@ final class PlainScript {
         }
         text.line("#   build   builds new.xml from the current configuration or from a file; changes nothing in the cluster");
         text.line("#   push    applies new.xml in one step. Review it first:  pcs -f new.xml config");
-        if (!plan.secrets().names().isEmpty()) {
-            text.line("#");
-            text.line("# While build runs, 'ps' on this node shows the passwords.");
-        }
         if (plan.setup().isPresent()) {
             text.comment("Before setup, prepare each machine with the script of 'quorate export --format hosts'.");
         }
@@ -161,7 +160,7 @@ final class PlainScript {
         text.inside(forming.cluster(), plan.nodes());
         forming.watchdogTimeout().ifPresent(command -> text.inside(List.of(command)));
         text.parts(parts(true).stream().filter(Part::addsRemoteNodes).toList(),
-                new Spelling("pcs", "", "# %s", true, plan.secrets(), version), INDENTATION);
+                Spelling.live(version), INDENTATION);
         text.line("}");
     }
 

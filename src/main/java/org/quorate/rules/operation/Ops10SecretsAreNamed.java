@@ -1,8 +1,10 @@
 package org.quorate.rules.operation;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
-import org.quorate.agents.SecretParameters;
+import org.quorate.agents.Disclosure;
+import org.quorate.agents.StoredValue;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Alert;
 import org.quorate.model.ClusterElement;
@@ -27,7 +29,7 @@ final class Ops10SecretsAreNamed extends BuiltInRule {
     }
 
     private static Stream<Problem> inRecipients(Alert alert) {
-        return alert.recipients().stream().filter(recipient -> SecretParameters.isSecretOfAlert("value", recipient.value())).limit(1)
+        return alert.recipients().stream().filter(recipient -> hasPassword(alert, "value", recipient.value())).limit(1)
                 .map(_ -> Problem.of("A recipient address of alert %s contains a token in plain text.".formatted(alert.name()), alert.id())
                         .because("Anyone who reads the file can use the token. Replace the address with QUORATE-SECRET(%s-address)."
                                 .formatted(alert.name())));
@@ -36,13 +38,16 @@ final class Ops10SecretsAreNamed extends BuiltInRule {
     private static Stream<Problem> inParameters(Facts facts) {
         return facts.topology().all(ClusterElement.class).flatMap(element -> parameters(element).stream()
                 .flatMap(set -> set.pairs().stream())
-                .filter(pair -> pair.text().filter(text -> element instanceof Alert ? SecretParameters.isSecretOfAlert(pair.name(), text)
-                        : SecretParameters.isSecret(pair.name(), text)).isPresent())
+                .filter(pair -> pair.text().filter(text -> hasPassword(element, pair.name(), text)).isPresent())
                 .map(pair -> Problem
                         .of("Parameter %s of %s contains a password in plain text.".formatted(pair.name(), element.name()), element.id())
                         .at(pair.name())
                         .because("Anyone who reads the file can use the password. Replace it with a named secret: {secret: %s-%s}."
                                 .formatted(element.name(), pair.name()))));
+    }
+
+    private static boolean hasPassword(ClusterElement owner, String name, String text) {
+        return !Disclosure.passwords(new StoredValue(owner.name(), Optional.empty(), owner instanceof Alert, name, text)).isEmpty();
     }
 
     private static List<NvSet> parameters(ClusterElement element) {

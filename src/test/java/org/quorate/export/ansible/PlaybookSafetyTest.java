@@ -124,6 +124,19 @@ class PlaybookSafetyTest {
     }
 
     @Test
+    void aTaskReadsItsSecretsFromStandardInput() throws Exception {
+        run.export(CLUSTER + """
+                    - {primitive: db, agent: 'ocf:pacemaker:Dummy', description: Only XML has this,
+                       parameters: {passwd: {secret: one}, fake: {secret: two}}}
+                """);
+        Files.createDirectories(run.role().resolve("tasks"));
+
+        assertSucceeds(run.play("--extra-vars={secret_one: ' Hunter1&', secret_two: Hunter2}"));
+        assertThat(run.tasks("post_tasks").toString()).doesNotContain("environment", "$SECRET");
+        assertThat(run.cib()).contains("\" Hunter1&amp;\"", "\"Hunter2\"");
+    }
+
+    @Test
     void theHeaderSaysThatAnInterruptedPlayLeavesWatchdogFencingOff() throws Exception {
         exportWatchdogCluster();
         assertThat(run.header()).contains("If you interrupt the play, watchdog fencing stays off until you run the play again.");

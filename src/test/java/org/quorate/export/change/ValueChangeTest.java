@@ -2,14 +2,15 @@ package org.quorate.export.change;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Map;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.Designs;
-import org.quorate.cib.XmlText;
 import org.quorate.finding.UnusableFileException;
+import org.quorate.importing.Importer;
+import org.quorate.importing.NamedText;
 import org.quorate.model.Design;
 
 class ValueChangeTest {
@@ -34,18 +35,18 @@ class ValueChangeTest {
     @Test
     void theTokenOfCorosyncIsNoSecret() {
         ValueChange token = new ValueChange(ValueKey.of("totem token"), Optional.of("3000"), Optional.of("5000"));
-        assertThat(token.masked(ObjectChange.Part.COROSYNC, false)).isEqualTo(token);
+        assertThat(token.masked(ObjectChange.Part.COROSYNC)).isEqualTo(token);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"<meta_attributes>%s</meta_attributes>", "<instance_attributes>%s%<s</instance_attributes>",
             "<instance_attributes score='10'>%s</instance_attributes>", "<instance_attributes><rule score='0'/>%s</instance_attributes>",
-            "<op name='monitor' interval='10s'><instance_attributes>%s</instance_attributes></op>"})
+            "<operations><op name='monitor' interval='10s'><instance_attributes>%s</instance_attributes></op></operations>"})
     void aSecretIsKnownInEverySet(String set) throws UnusableFileException {
-        String xml = "<primitive id='db'>" + set.formatted("<nvpair name='token' value='hunter2'/>") + "</primitive>";
-        var values = ConfigurationValues.of("resources", XmlText.parse(xml)).getOrDefault(ObjectKey.Type.RESOURCE.key("db"), Map.of());
+        String xml = "<configuration><resources><primitive id='db' class='lsb' type='db'>%s</primitive></resources></configuration>"
+                .formatted(set.formatted("<nvpair name='token' value='hunter2'/>"));
+        Design design = Importer.read(List.of(new NamedText("cib.xml", xml)), true).design();
 
-        assertThat(ValueChange.between(Map.of(), values).stream().map(value -> value.masked(ObjectChange.Part.CIB, false)).toList())
-                .asString().contains("(secret)").doesNotContain("hunter");
+        assertThat(Differences.between(Design.EMPTY, design)).asString().contains("(secret)").doesNotContain("hunter");
     }
 }

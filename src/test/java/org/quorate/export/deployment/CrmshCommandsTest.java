@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.RealTool;
 import org.quorate.designfile.NewFolder;
+import org.quorate.model.Design;
 
 /// Runs the commands of the crmsh steps with the real tools, on folders instead of machines.
 class CrmshCommandsTest {
@@ -30,7 +31,7 @@ class CrmshCommandsTest {
     void allNodesGetTheSamePrivateKeys(@TempDir Path parent) throws IOException {
         String keygen = RealTool.require("corosync-keygen").program().toString();
         Deployment deployment = of(withCrmsh(shop(9)).remote("far").design());
-        Path first = NewFolder.create(parent, "node1", deployment.files());
+        Path first = NewFolder.create(parent, "node1", deployment.files(), Design.EMPTY);
         String script = commands(deployment).stream().filter(command -> command.contains("/etc/")).collect(Collectors.joining("\n"))
                 .replace("/etc/", "etc/").replace(" -o hacluster -g haclient", "").replace("corosync-keygen", keygen);
 
@@ -52,7 +53,7 @@ class CrmshCommandsTest {
         String secret = "QUORATE-SECRET(db)";
         Deployment deployment = of(withCrmsh(shop(2)).resource("words").param("words", "passwd", secret)
                 .resource("as-xml").param("as-xml", "passwd", secret).param("as-xml", "fake", "é").design());
-        Path folder = NewFolder.create(parent, "node1", deployment.files());
+        Path folder = NewFolder.create(parent, "node1", deployment.files(), Design.EMPTY);
         assertThat(deployment.overview().leftOut()).isEmpty();
         Files.writeString(folder.resolve("crm.conf"), "[core]\nforce = yes\n");
         String load = "cibadmin --empty >cib.xml; HOME=$PWD LC_ALL=C.UTF-8 CRM_CONFIG_FILE=crm.conf CIB_file=$PWD/cib.xml SECRET_DB=$0 "

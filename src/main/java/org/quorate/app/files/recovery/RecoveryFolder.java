@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Properties;
 import org.quorate.app.files.FileState;
 import org.quorate.app.files.Run;
+import org.quorate.cib.WithheldValues;
 import org.quorate.designfile.AtomicWrite;
 import org.quorate.designfile.DesignFile;
 import org.quorate.designfile.DesignText;
@@ -52,7 +53,7 @@ public final class RecoveryFolder {
             about.setProperty("change." + i, changes.get(i));
         }
         AtomicWrite.replace(RecoveryNote.file(folder, id), new RecoveryNote(id, original, about).text());
-        AtomicWrite.replace(folder.resolve(id + DESIGN), DesignText.print(design, Comments.NONE));
+        AtomicWrite.replace(folder.resolve(id + DESIGN), DesignText.print(design, Comments.NONE), WithheldValues.texts(design.topology()));
     }
 
     void delete(String id) throws IOException {

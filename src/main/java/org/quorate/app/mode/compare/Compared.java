@@ -6,6 +6,7 @@ import org.quorate.agents.RuntimeValues;
 import org.quorate.analysis.Facts;
 import org.quorate.app.files.Found;
 import org.quorate.app.files.Opened;
+import org.quorate.cib.Secrets;
 import org.quorate.diff.Comparison;
 import org.quorate.diff.KnownFacts;
 import org.quorate.diff.Reasons;
@@ -35,9 +36,12 @@ record Compared(FileLines earlier, FileLines later, Comparison comparison, DiffD
     ///
     /// @param clearsSettings whether the script ends the settings that operators have made in a cluster's files
     static Compared of(Opened earlier, Opened later, Checker checker, boolean clearsSettings, KnownFacts known) {
+        Secrets secrets = new Secrets();
+        Design old = earlier.comparableWith(later, secrets);
+        Design now = later.comparableWith(earlier, secrets);
         Design before = earlier.found().flatMap(Found::status).filter(_ -> later.found().isEmpty())
-                .map(status -> RemovedNodes.withEntriesFrom(status, earlier.design())).orElse(earlier.design());
-        Design wanted = later.found().isPresent() ? RuntimeValues.imported(later.design(), before) : later.design();
+                .map(status -> RemovedNodes.withEntriesFrom(status, old)).orElse(old);
+        Design wanted = later.found().isPresent() ? RuntimeValues.imported(now, before) : now;
         Design after = earlier.found().isPresent() ? RuntimeValues.deployed(wanted, before) : wanted;
         Comparison comparison = earlier.found().isPresent() && !clearsSettings
                 ? Comparison.keepingSettings(before, after, earlier.status(), checker, known)

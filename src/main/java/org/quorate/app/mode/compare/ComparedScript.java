@@ -1,7 +1,8 @@
 package org.quorate.app.mode.compare;
 
 import java.util.List;
-import org.quorate.app.panel.preview.OpenSecrets;
+import org.quorate.app.widget.words.XmlMask;
+import org.quorate.cib.WithheldValues;
 import org.quorate.diff.Comparison;
 import org.quorate.diff.Hazard;
 import org.quorate.export.ExportResult;
@@ -23,8 +24,8 @@ record ComparedScript(ExportResult written, ExportResult shown, List<String> int
     }
 
     private static ExportResult withoutPasswords(Comparison comparison, ExportResult script) {
-        Design before = OpenSecrets.hidden(comparison.before());
-        Design after = OpenSecrets.hidden(comparison.after());
+        Design before = WithheldValues.withoutPasswords(comparison.before(), XmlMask.HIDDEN);
+        Design after = WithheldValues.withoutPasswords(comparison.after(), XmlMask.HIDDEN);
         return before == comparison.before() && after == comparison.after() ? script
                 : comparison.script(before, after, comparison.scriptOptions());
     }

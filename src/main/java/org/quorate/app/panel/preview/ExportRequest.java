@@ -4,6 +4,8 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.quorate.agents.RuntimeValues;
+import org.quorate.app.widget.words.XmlMask;
+import org.quorate.cib.WithheldValues;
 import org.quorate.diff.Hazard;
 import org.quorate.diff.Hazards;
 import org.quorate.diff.Interruptions;
@@ -89,7 +91,7 @@ record ExportRequest(Format format, Optional<String> target, Optional<Style> sty
     }
 
     private ExportResult withoutPasswords(ExportResult whole, Design design, ExportOptions options) {
-        Design hidden = OpenSecrets.hidden(design);
+        Design hidden = WithheldValues.withoutPasswords(design, XmlMask.HIDDEN);
         return hidden.equals(design) ? whole : format.exporter().export(hidden, options);
     }
 
@@ -99,8 +101,8 @@ record ExportRequest(Format format, Optional<String> target, Optional<Style> sty
         List<String> interruptions = changes.isEmpty() ? List.of() : Interruptions.of(before, after, changes, hazards);
         ExportOptions options = header.withInterruptions(interruptions);
         ExportResult whole = changeScript(before, after, options);
-        Design hiddenBefore = OpenSecrets.hidden(before);
-        Design hiddenAfter = OpenSecrets.hidden(after);
+        Design hiddenBefore = WithheldValues.withoutPasswords(before, XmlMask.HIDDEN);
+        Design hiddenAfter = WithheldValues.withoutPasswords(after, XmlMask.HIDDEN);
         boolean hasPasswords = !hiddenBefore.equals(before) || !hiddenAfter.equals(after);
         return new Exported(whole, hasPasswords ? changeScript(hiddenBefore, hiddenAfter, options) : whole,
                 hazards, Optional.empty(), Optional.empty(),

@@ -41,23 +41,26 @@ public record Secrets(Map<String, String> variables) {
         return List.copyOf(variables.values());
     }
 
+    /// Returns `NAME=VARIABLE` for each secret.
+    public List<String> assignments() {
+        return variables.entrySet().stream().map(secret -> secret.getKey() + "=" + secret.getValue()).toList();
+    }
+
     /// One argument of a command, with the variable in the place of each secret.
     String word(String text) {
-        return expanded(text, ShellQuoting::word, "\"$%s\"");
+        return expanded(text, ShellQuoting::word);
     }
 
     /// The same for XML, which may span lines.
-    ///
-    /// @param escapes whether the variables hold text that is still to be escaped
-    public String xml(String text, boolean escapes) {
-        return expanded(text, ShellQuoting::block, escapes ? "\"$(in_xml \"$%s\")\"" : "\"$%s\"");
+    public String xml(String text) {
+        return expanded(text, ShellQuoting::block);
     }
 
     public boolean isIn(String text) {
         return PLACEHOLDER.matcher(text).results().anyMatch(found -> variables.containsKey(found.group(1)));
     }
 
-    private String expanded(String text, UnaryOperator<String> quoted, String expansion) {
+    private String expanded(String text, UnaryOperator<String> quoted) {
         if (!isIn(text)) {
             return quoted.apply(text);
         }
@@ -66,7 +69,7 @@ public record Secrets(Map<String, String> variables) {
         int start = 0;
         while (matcher.find()) {
             result.append(literal(text.substring(start, matcher.start()), quoted))
-                    .append(expansion.formatted(variables.get(matcher.group(1))));
+                    .append("\"$%s\"".formatted(variables.get(matcher.group(1))));
             start = matcher.end();
         }
         return result.append(literal(text.substring(start), quoted)).toString();

@@ -12,13 +12,14 @@ import java.util.stream.Stream;
 /// @param pcs     what pcs on the new configuration is called
 /// @param insert  what puts XML into a section: a pattern for the section and the XML
 /// @param heading a pattern for the title of what follows
-/// @param escapes whether a secret within XML is still to be escaped
 /// @param version whose words are written
-public record Spelling(String pcs, String insert, String heading, boolean escapes, Secrets secrets, PcsVersion version) {
+public record Spelling(String pcs, String insert, String heading, Secrets secrets, PcsVersion version) {
     private static final int WIDTH = 148;
     private static final String SPELLED_OUT = "pcs -f new.xml";
     /// Leaves the arguments after [#SPELLED_OUT] as much room as those after `new`.
     private static final int SPELLED_OUT_WIDTH = 159;
+    /// Counts as the start of a variable, so that all scripts keep the same commands on one line.
+    private static final String PLACEHOLDER_START = "QUORATE-SECRET(";
 
     /// words that begin a part of a command
     private static final Set<String> PARTS =
@@ -27,23 +28,33 @@ public record Spelling(String pcs, String insert, String heading, boolean escape
 
     /// For a change script. It differs from [#guarded] in printing no headings while it runs.
     public static Spelling change(Secrets secrets, PcsVersion version) {
-        return new Spelling("new", "new_xml %s %s", "# %s", false, secrets, version);
+        return new Spelling("new", "new_xml %s %s", "# %s", secrets, version);
     }
 
-    /// For a script that people read and copy from: each command is a complete call of pcs.
-    public static Spelling spelledOut(Secrets secrets, PcsVersion version) {
-        return new Spelling(SPELLED_OUT, "new_xml %s %s", "# %s", true, secrets, version);
+    /// For a script that people read and copy from: each command is a complete call of pcs. Secrets keep their placeholders.
+    public static Spelling spelledOut(PcsVersion version) {
+        return new Spelling(SPELLED_OUT, "new_xml %s %s", "# %s", Secrets.NONE, version);
     }
 
     /// For a script in which the variables of secrets hold what stands for them.
     public static Spelling guarded(Secrets secrets, PcsVersion version) {
-        return new Spelling("new", "new_xml %s %s", "heading %s", false, secrets, version);
+        return new Spelling("new", "new_xml %s %s", "heading %s", secrets, version);
     }
 
     /// For commands that stand alone, in which secrets keep their placeholders.
     public static Spelling excerpt(PcsVersion version) {
-        return new Spelling("pcs -f work.xml", "CIB_file=work.xml cibadmin --modify --allow-create -o %s --xml-text %s", "# %s", false,
+        return onFile("work.xml", version);
+    }
+
+    /// The same for any file.
+    public static Spelling onFile(String file, PcsVersion version) {
+        return new Spelling("pcs -f " + file, "CIB_file=" + file + " cibadmin --modify --allow-create -o %s --xml-text %s", "# %s",
                 Secrets.NONE, version);
+    }
+
+    /// The same for the running cluster.
+    public static Spelling live(PcsVersion version) {
+        return new Spelling("pcs", "", "# %s", Secrets.NONE, version);
     }
 
     String headed(String title) {
@@ -64,7 +75,7 @@ public record Spelling(String pcs, String insert, String heading, boolean escape
 
     private List<String> xml(String command, String section, String xml, String reason) {
         return Stream.concat(Stream.of("# " + ShellQuoting.comment("pcs does not support " + reason)),
-                command.formatted(ShellQuoting.word(section), secrets.xml(xml, escapes)).lines()).toList();
+                command.formatted(ShellQuoting.word(section), secrets.xml(xml)).lines()).toList();
     }
 
     /// What the called command gets.
@@ -105,7 +116,7 @@ public record Spelling(String pcs, String insert, String heading, boolean escape
                 version.hasRoleVariables() ? Roles.spelled(words, secrets::word) : words.stream().map(secrets::word).toList();
         String whole = opening + " " + String.join(" ", spelled);
         int width = opening.equals(SPELLED_OUT) ? SPELLED_OUT_WIDTH : WIDTH;
-        if (whole.length() + 4 <= width) {
+        if (whole.replace(PLACEHOLDER_START, "$SECRET_").length() + 4 <= width) {
             return List.of(whole);
         }
         List<String> lines = new ArrayList<>();

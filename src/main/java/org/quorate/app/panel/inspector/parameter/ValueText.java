@@ -11,7 +11,7 @@ public final class ValueText {
     /// what stands for a password that a design holds in the open
     public static final String MASK = XmlMask.HIDDEN;
     public static final Codec<Value> CODEC = new Codec<>(
-            text -> SecretPlaceholder.parse(text).<Value>map(secret -> secret).orElseGet(() -> Value.of(text)),
+            SecretPlaceholder::value,
             value -> switch (value) {
                 case Value.Text(String text) -> text;
                 case Value.Secret secret -> SecretPlaceholder.of(secret);

@@ -1,0 +1,69 @@
+package org.quorate.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A file that gains a password is readable only by its owner.
+@DisabledOnOs(OS.WINDOWS)
+class PrivateFilesTest {
+
+    private static final String CIB = "secret-in-options.xml";
+
+    @TempDir
+    private Path folder;
+
+    private String path(String name) {
+        return folder.resolve(name).toString();
+    }
+
+    private String mode(String name) throws IOException {
+        return PosixFilePermissions.toString(Files.getPosixFilePermissions(folder.resolve(name)));
+    }
+
+    private void share(String name) throws IOException {
+        Files.setPosixFilePermissions(folder.resolve(name), PosixFilePermissions.fromString("rw-rw-r--"));
+    }
+
+    @Test
+    void aNewDesignAndItsExportsArePrivate() throws IOException {
+        Answer.to("import", CIB, "--keep-secrets", "-o", path("kept.yaml"));
+        Answer.to("export", path("kept.yaml"), "--format", "cib", "-o", path("kept.xml"));
+        Answer.to("export", path("kept.yaml"), "--format", "pcs", "-o", path("kept.sh"));
+
+        assertThat(mode("kept.yaml")).isEqualTo("rw-------");
+        assertThat(mode("kept.xml")).isEqualTo("rw-------");
+        assertThat(mode("kept.sh")).isEqualTo("rwx------");
+    }
+
+    @Test
+    void aDesignHasTheUsualModeUntilItGainsAPassword() throws IOException {
+        Files.createFile(folder.resolve("usual"));
+        Answer.to("import", CIB, "-o", path("design.yaml"));
+        assertThat(mode("design.yaml")).isEqualTo(mode("usual"));
+
+        share("design.yaml");
+        Answer.to("import", CIB, "--keep-secrets", "-o", path("design.yaml"));
+
+        assertThat(folder.resolve("design.yaml")).content().contains("S3CRET");
+        assertThat(mode("design.yaml")).isEqualTo("rw-------");
+    }
+
+    @Test
+    void anEditKeepsTheModeThatTheOwnerChoseButItsBackupIsPrivate() throws IOException {
+        Answer.to("import", CIB, "--keep-secrets", "-o", path("kept.yaml"));
+        share("kept.yaml");
+
+        Answer.to("rename", path("kept.yaml"), "web", "shop");
+
+        assertThat(mode("kept.yaml")).isEqualTo("rw-rw-r--");
+        assertThat(mode("kept.yaml.bak")).isEqualTo("rw-------");
+    }
+}
