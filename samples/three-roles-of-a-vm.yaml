@@ -1,6 +1,6 @@
-# yaml-language-server: $schema=../src/main/resources/schema/quorate-design-8.schema.json
+# yaml-language-server: $schema=../src/main/resources/schema/quorate-design-9.schema.json
 
-quorate: 8
+quorate: 9
 
 design:
   title: Three roles of a VM

@@ -1,4 +1,4 @@
-quorate: 8
+quorate: 9
 
 design:
   title: A bundle and a colocation of sets

@@ -1,5 +1,5 @@
 # The design in goals-light.png. All paths to the array use sw-san.
-quorate: 8
+quorate: 9
 design: {pacemaker: 2.1.8}
 goals:
   - {services: [shop], survive: [crash, host, network, power, rack], within: 120}

@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=../src/main/resources/schema/quorate-design-8.schema.json
+# yaml-language-server: $schema=../src/main/resources/schema/quorate-design-9.schema.json
 
 quorate: 1
 

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import org.quorate.agents.AdvisedOperations;
 import org.quorate.analysis.Facts;
 import org.quorate.model.AgentName;
 import org.quorate.model.Clone;
@@ -27,6 +28,7 @@ import org.quorate.model.Network;
 import org.quorate.model.Nv;
 import org.quorate.model.NvSet;
 import org.quorate.model.Operation;
+import org.quorate.model.Operations;
 import org.quorate.model.OrderConstraint;
 import org.quorate.model.Pdu;
 import org.quorate.model.Port;
@@ -239,10 +241,11 @@ public final class Designs {
         return with(Primitive.of(fresh(name), name, AgentName.parse(agent)));
     }
 
-    /// A remote node with its address; its host is `NAME-host`.
+    /// A remote node with its address and the operations that pcs gives it; its host is `NAME-host`.
     public Designs remote(String name) {
         long number = 10 + all(Primitive.class).stream().filter(resource -> resource.agent().isRemoteAgent()).count();
         host(name + "-host").resource(name, "ocf:pacemaker:remote").param(name, "server", "10.9.0." + number);
+        change(Primitive.class, name, each -> each.withOperationSet(Operations.of(AdvisedOperations.of(each.agent()))));
         return machine(name, name + "-host");
     }
 
@@ -326,9 +329,17 @@ public final class Designs {
     }
 
     /// @param options pairs of name and value
+    /// Adds an operation. That of a remote connection replaces the default with its name.
     public Designs operation(String primitive, String name, String interval, String... options) {
-        return change(Primitive.class, primitive, each -> each.withOperationSet(each.operationSet()
-                .withList(joined(each.operations(), Operation.of(name, interval, pairs(options))))));
+        return change(Primitive.class, primitive, each -> {
+            List<Operation> defaults = each.agent().isRemoteAgent() ? AdvisedOperations.of(each.agent()) : List.of();
+            List<Operation> kept = each.operations().stream().filter(old -> !old.name().equals(name) || !defaults.contains(old)).toList();
+            return each.withOperationSet(each.operationSet().withList(joined(kept, Operation.of(name, interval, pairs(options)))));
+        });
+    }
+
+    public Designs withoutOperations(String primitive) {
+        return change(Primitive.class, primitive, each -> each.withOperationSet(Operations.NONE));
     }
 
     // constraints

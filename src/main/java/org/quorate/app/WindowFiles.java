@@ -180,7 +180,7 @@ final class WindowFiles implements FileCommands.Watcher {
 
     @Override
     public void opened() {
-        boolean wasImported = work.session().design().topology().cluster().validateWith().isPresent();
+        boolean wasImported = work.session().design().topology().cluster().importedCib();
         if (wasImported && work.session().status().isEmpty() && modes.all().showsUserDesign()) {
             parts.notices().say("Services are shown where a newly started cluster would place them. "
                     + "To see where they run now, import the cluster's CIB into this design.");

@@ -95,7 +95,8 @@ public final class CibImport {
             }
         }
         return new Cluster("", Corosync.DEFAULT, Optional.empty(), properties, resourceDefaults, operationDefaults,
-                Optional.ofNullable(cib.validateWith), cib.otherAttributes(), CibSections.remembered(List.copyOf(present), used));
+                Optional.ofNullable(cib.validateWith), cib.otherAttributes(), CibSections.remembered(List.copyOf(present), used))
+                .withImportedCib(true);
     }
 
     private void readSection(Object section) {

@@ -295,7 +295,7 @@ final class ExportCommand implements Callable<Integer> {
         if (earlier != null) {
             review = review.since(earlier.design(), earlier.alone(), since.stream().map(ExportCommand::fileName).toList(), checker);
             review.uncompared().ifPresent(gap -> streams.notes().println(gap + " List all files of the cluster after --since."));
-        } else if (!isImported && named.design().topology().cluster().validateWith().isPresent()) {
+        } else if (!isImported && named.design().topology().cluster().importedCib()) {
             streams.notes().println("This design was imported from a cluster. Add --since with that cluster's files to report the original findings"
                     + " and the changes to apply.");
         }

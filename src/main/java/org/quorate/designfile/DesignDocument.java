@@ -83,8 +83,8 @@ record DesignDocument(int quorate, Info design, Intentions intentions, List<Serv
     /// The cluster's configuration.
     ///
     /// @param other the objects of CIB sections that the model does not know
-    record Configuration(String name, Optional<String> validateWith, Map<String, String> cibAttributes, List<String> sections,
-                         List<ClusterPart> unknown, Corosync corosync,
+    record Configuration(String name, boolean importedCib, Optional<String> validateWith, Map<String, String> cibAttributes,
+                         List<String> sections, List<ClusterPart> unknown, Corosync corosync,
                          List<QuorumDevice> quorumDevices, Optional<Sbd> sbd, List<ClusterElement> nodes, List<NvSet> properties,
                          List<NvSet> resourceDefaults, List<NvSet> operationDefaults, List<ClusterElement> resources,
                          List<ClusterElement> constraints, Optional<HostFencing> fencing, List<ClusterElement> fencingLevels, List<ClusterElement> tags,
@@ -94,8 +94,8 @@ record DesignDocument(int quorate, Info design, Intentions intentions, List<Serv
 
         private static Configuration of(Topology topology) {
             Cluster cluster = topology.cluster();
-            return new Configuration(cluster.name(), cluster.validateWith(), cluster.cibAttributes(), cluster.sections(),
-                    cluster.unknown(), cluster.corosync(),
+            return new Configuration(cluster.name(), cluster.importedCib(), cluster.validateWith(), cluster.cibAttributes(),
+                    cluster.sections(), cluster.unknown(), cluster.corosync(),
                     topology.all(QuorumDevice.class).toList(), cluster.sbd(),
                     section(topology, "nodes", each -> each instanceof ClusterNode || each instanceof RemoteNodeEntry),
                     cluster.properties(), cluster.resourceDefaults(), cluster.operationDefaults(),
@@ -116,7 +116,7 @@ record DesignDocument(int quorate, Info design, Intentions intentions, List<Serv
 
         private Cluster cluster() {
             return new Cluster(name, corosync, sbd, properties, resourceDefaults, operationDefaults, validateWith, cibAttributes, sections,
-                    unknown);
+                    unknown, importedCib);
         }
 
         private List<List<? extends Element>> lists() {

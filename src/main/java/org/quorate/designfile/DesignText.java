@@ -215,7 +215,7 @@ public final class DesignText {
     /// The design as a text of some version says it. A version with short forms has to deny those that are not meant.
     static Mapping tree(Design design, int version) {
         Mapping written = (Mapping) DocumentForms.DOCUMENT.write(DesignDocument.of(design));
-        Mapping tree = written.with("quorate", Scalar.bare(version));
+        Mapping tree = Migrations.asIn(version, written).with("quorate", Scalar.bare(version));
         return version < FormatVersion.OF_SHORT_FORMS ? tree : ShortForms.denied(tree, design.topology());
     }
 }

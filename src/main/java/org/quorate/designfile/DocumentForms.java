@@ -109,7 +109,9 @@ final class DocumentForms {
 
     private static final RecordForm<Configuration> CLUSTER = RecordForm.of(Configuration.class, "cluster", "The cluster's configuration.",
             Field.withDefault("name", Forms.TEXT, "", "The name of the cluster (`cluster_name` in corosync.conf)."),
-            Field.optional("validateWith", Forms.TEXT, "The schema of an imported CIB (validate-with). Default: the schema of the target version."),
+            Field.flag("importedCib", "Whether the Pacemaker configuration was imported from a cluster. "
+                    + "Corosync and SBD settings that the design omits are then unknown."),
+            Field.optional("validateWith", Forms.TEXT, "The schema of the CIB (validate-with). Default: the schema of the target version."),
             Field.texts("cibAttributes", "Other attributes of an imported `<cib>` element."),
             Field.list("sections", Forms.TEXT, "The sections of an imported CIB, if they differ from the usual sections or order."),
             Field.list("unknown", Forms.word(ClusterPart.class),

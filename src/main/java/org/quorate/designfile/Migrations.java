@@ -20,7 +20,9 @@ final class Migrations {
     /// the change at index n leads from version n to n + 1; versions 2 to 8 add keys or values, and change none
     private static final List<UnaryOperator<Mapping>> STEPS = List.of(Migrations::from0, UnaryOperator.identity(), UnaryOperator.identity(),
             UnaryOperator.identity(), UnaryOperator.identity(), UnaryOperator.identity(), UnaryOperator.identity(),
-            UnaryOperator.identity());
+            UnaryOperator.identity(), Migrations::from8);
+
+    private static final String ORIGIN = "importedCib";
 
     private Migrations() {
     }
@@ -64,6 +66,28 @@ final class Migrations {
     private static Mapping from0(Mapping root) {
         Mapping named = changed(root, "topology", topology -> renamed(topology, "vms", "virtualMachines"));
         return changed(named, "diagram", diagram -> eachValue(diagram, Migrations::positionAsList));
+    }
+
+    /// Up to version 8, a schema meant that the CIB was imported.
+    private static Mapping from8(Mapping root) {
+        return changed(root, "cluster", cluster -> cluster instanceof Mapping mapping ? withOrigin(mapping) : cluster);
+    }
+
+    private static Mapping withOrigin(Mapping cluster) {
+        Optional<Entry> schema = cluster.entry("validateWith").filter(entry -> !(entry.value() instanceof Scalar value && value.isNothing()));
+        if (schema.isEmpty() || cluster.entry(ORIGIN).isPresent()) {
+            return cluster;
+        }
+        List<Entry> entries = new ArrayList<>(cluster.entries());
+        entries.add(entries.indexOf(schema.get()),
+                new Entry(new Scalar(schema.get().key().place(), ORIGIN, true), new Scalar(schema.get().value().place(), "true", true)));
+        return cluster.withEntries(entries);
+    }
+
+    /// Removes from a tree what a text of an earlier version only implies.
+    static Mapping asIn(int version, Mapping root) {
+        return version >= FormatVersion.OF_STATED_ORIGIN ? root : changed(root, "cluster", cluster -> cluster instanceof Mapping mapping
+                ? mapping.withEntries(mapping.entries().stream().filter(entry -> !entry.name().equals(ORIGIN)).toList()) : cluster);
     }
 
     private static Node positionAsList(Node spot) {

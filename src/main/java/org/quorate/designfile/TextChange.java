@@ -51,7 +51,7 @@ final class TextChange {
         }
         Mapping present = DesignText.tree(old.design(), FormatVersion.FIRST);
         Mapping wanted = DesignText.tree(next, FormatVersion.FIRST);
-        if (present.equals(wanted)) {
+        if (present.equals(wanted) && old.design().topology().cluster().importedCib() == next.topology().cluster().importedCib()) {
             return Optional.of(text);
         }
         int version = DesignText.versionAfterChange(old);

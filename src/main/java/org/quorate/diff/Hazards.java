@@ -7,9 +7,12 @@ import org.quorate.agents.RuntimeWriters;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.failover.Reconnection;
 import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.resources.Actions;
 import org.quorate.export.pcs.CorosyncChange;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
+import org.quorate.model.Operation;
+import org.quorate.model.Primitive;
 import org.quorate.model.Topology;
 import org.quorate.simulate.quorum.QuorumOutlook;
 import org.quorate.simulate.sweep.NodeFenceability;
@@ -37,6 +40,7 @@ public final class Hazards {
         hazards.fencing(old, now);
         hazards.disabledRemotes(old, now);
         hazards.newRoles(old, now);
+        old.topology().all(Primitive.class).forEach(primitive -> hazards.hiddenMonitors(primitive, now.topology()));
         hazards.leaving();
         hazards.replicationState();
         hazards.stops();
@@ -77,6 +81,21 @@ public final class Hazards {
         if (!names.isEmpty()) {
             found.add(new Hazard("One script cannot switch %s between a cluster node and a remote or guest node."
                     .formatted(Names.first(names, 6)), "Make two changes: remove the node, then add it in its new role.", names, false));
+        }
+    }
+
+    /// No listed change shows it if a resource's own monitor hides several of its template.
+    private void hiddenMonitors(Primitive old, Topology resolved) {
+        Primitive now = resolved.named(Primitive.class, old.name()).orElse(old);
+        List<String> inherited = resolved.templateOf(now).stream().flatMap(template -> template.operationSet().list().stream())
+                .filter(operation -> operation.name().equals("monitor")).map(Operation::interval).toList();
+        List<String> earlier = Actions.monitors(old).map(Operation::interval).toList();
+        List<String> later = Actions.monitors(now).map(Operation::interval).toList();
+        List<String> ended = earlier.stream().filter(interval -> inherited.contains(interval) && !later.contains(interval)).toList();
+        if (later.size() < earlier.size() && !ended.isEmpty()) {
+            found.add(new Hazard("%s is no longer monitored every %s, because its own operations hide the monitors of template %s."
+                    .formatted(now.name(), Names.listed(ended), now.template().orElseThrow()),
+                    "Give the resource every monitor that it needs.", List.of(), false));
         }
     }
 

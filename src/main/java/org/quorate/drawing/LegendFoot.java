@@ -67,7 +67,7 @@ public final class LegendFoot {
         String revision = design.info().revision();
         foot.heading(title, (revision.isBlank() ? "" : "revision " + revision + ", ")
                 + Optional.of(StartState.of(scene.facts())).filter(StartState::isImported).map(state -> "state: " + state.caption())
-                        .orElse(design.topology().cluster().validateWith().isPresent()
+                        .orElse(design.topology().cluster().importedCib()
                                 ? "as designed, with all nodes up; the running cluster may differ" : "as designed"));
         foot.write(legend);
         Rect bounds = new Rect(foot.area.x(), foot.area.y(), foot.right - foot.area.x(), foot.y - foot.area.y());

@@ -2,7 +2,6 @@ package org.quorate.export;
 
 import java.util.List;
 import org.quorate.model.Cluster;
-import org.quorate.model.Components;
 import org.quorate.model.Design;
 import org.quorate.model.Distribution;
 import org.quorate.model.Nv;
@@ -52,8 +51,8 @@ public final class InitialDefaults {
         if (!areLost) {
             return design;
         }
-        // Defaults are assumed only without the schema that a real CIB names.
-        Cluster found = Components.with(design.topology().cluster(), "validateWith", cluster.topology().cluster().validateWith());
+        // Defaults are assumed only for a plan.
+        Cluster found = design.topology().cluster().withImportedCib(cluster.topology().cluster().importedCib());
         return design.withTopology(design.topology().withCluster(found));
     }
 

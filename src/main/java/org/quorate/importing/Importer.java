@@ -174,7 +174,7 @@ public final class Importer {
                 + "If no setting is omitted, remove the line.")));
     }
 
-    /// `<configuration>` names no schema, and a design without one counts as drawn: as if it knew corosync and sbd.
+    /// `<configuration>` names no schema, so it gets one that accepts its content.
     private static CibParts cib(NamedText file, boolean keepSecrets) throws UnusableFileException {
         CibParts parts = CibImport.parts(file.name(), file.text(), keepSecrets);
         if (file.text().contains("<cib")) {

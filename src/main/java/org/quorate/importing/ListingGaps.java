@@ -84,7 +84,7 @@ final class ListingGaps {
 
     /// What neither a design nor the import into it knows.
     List<ClusterPart> stillUnknown(Topology old) {
-        boolean hadNoCib = old.cluster().validateWith().isEmpty() && old.cluster().properties().isEmpty()
+        boolean hadNoCib = !old.cluster().importedCib() && old.cluster().properties().isEmpty()
                 && old.all(Resource.class).findAny().isEmpty();
         boolean adds = primitives.stream().anyMatch(name -> old.named(Primitive.class, name).isEmpty());
         return isPart ? old.cluster().unknown() : unknown.stream().filter(part -> old.cluster().unknown().contains(part)
@@ -125,7 +125,7 @@ final class ListingGaps {
                 further(old.properties(), said(ClusterPart.PROPERTIES, old.properties(), fresh.properties())),
                 said(ClusterPart.RESOURCE_DEFAULTS, old.resourceDefaults(), fresh.resourceDefaults()),
                 said(ClusterPart.OPERATION_DEFAULTS, old.operationDefaults(), fresh.operationDefaults()),
-                old.validateWith(), old.cibAttributes(), old.sections());
+                old.validateWith(), old.cibAttributes(), old.sections(), List.of(), old.importedCib());
     }
 
     ClusterElement kept(ClusterElement old, ClusterElement fresh) {

@@ -267,7 +267,8 @@ final class Reimport {
         return new Cluster(keepsName ? old.name() : fresh.name(), corosync, sbd(old, fresh), cib.properties(), cib.resourceDefaults(),
                 cib.operationDefaults(), cib.validateWith(), cib.cibAttributes(), cib.sections(),
                 imported.hasCib() ? unsaid.stillUnknown(existing.topology()) : old.unknown().stream()
-                        .filter(part -> part != ClusterPart.QUORUM_DEVICES && (part != ClusterPart.NODES || !listsNodes())).toList());
+                        .filter(part -> part != ClusterPart.QUORUM_DEVICES && (part != ClusterPart.NODES || !listsNodes())).toList(),
+                cib.importedCib());
     }
 
     /// What is written on the disks stands in no file of a node.

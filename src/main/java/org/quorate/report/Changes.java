@@ -46,7 +46,7 @@ record Changes(Comparison comparison, Reasons reasons, AsFound found, Optional<S
     }
 
     private boolean isOfCluster() {
-        return comparison.before().topology().cluster().validateWith().isPresent();
+        return comparison.before().topology().cluster().importedCib();
     }
 
     /// Whether the earlier design is that of a cluster, and differs.

@@ -93,7 +93,7 @@ final class FrontPage {
         if (!review.files().isEmpty()) {
             return "Imported from " + Names.listed(review.files(), 4) + epoch;
         }
-        return cluster.validateWith().isEmpty() ? ""
+        return !cluster.importedCib() ? ""
                 : review.changes().flatMap(Changes::asFound).isPresent() ? "Imported from a cluster" + epoch
                 : "Imported from a cluster%s. This report checks the design. Later edits affect the cluster only after you apply them."
                         .formatted(epoch);

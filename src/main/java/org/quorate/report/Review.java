@@ -339,7 +339,7 @@ public record Review(
 
     /// Whether the design began as a cluster, in which services may stand anywhere.
     boolean isOfCluster() {
-        return design.topology().cluster().validateWith().isPresent();
+        return design.topology().cluster().importedCib();
     }
 
     /// Whether the report is for the owner of a cluster, who wants a short page 1, and not for those who sign a design.

@@ -57,7 +57,7 @@ class FilesTest {
     @ParameterizedTest
     @CsvSource(delimiter = ';', value = {
             "no-version.yaml; no-version.yaml:1: This file looks like a design, but has no version line. "
-                    + "Add 'quorate: 8' as the first line.",
+                    + "Add 'quorate: 9' as the first line.",
             "merge-marks.yaml; merge-marks.yaml:43: An unresolved merge conflict starts here (<<<<<<< HEAD)",
             "cp1252-comment.conf; cp1252-comment.conf:1: The text is not UTF-8, so it is read as Windows-1252. "
                     + "Check that accented letters are correct."})

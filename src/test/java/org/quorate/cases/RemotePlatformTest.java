@@ -60,7 +60,7 @@ class RemotePlatformTest {
         DesignText.Parsed old = DesignFile.read(file);
         DesignFile.write(file, withPlatforms(old.design()), old.comments());
 
-        assertThat(file).content().startsWith("quorate: 8\n").contains("{entry: dune, platform: Debian 13}");
+        assertThat(file).content().startsWith("quorate: 9\n").contains("{entry: dune, platform: Debian 13}");
         assertThat(folder.resolve("library.yaml.v4.bak")).hasSameTextualContentAs(LIBRARY);
         DesignText.Parsed raised = DesignFile.read(file);
         assertThat(platforms(raised.design())).isEqualTo(PLATFORMS);

@@ -138,7 +138,7 @@ class WrittenByHandTest {
         List<String> after = Files.readAllLines(file);
         assertThat(after).anyMatch(line -> line.contains("# the big one")).anyMatch(line -> line.contains("nodeId: 1"));
         assertThat(after).containsAll(before.stream().filter(line -> !line.contains("database-server-1.example.org"))
-                .map(line -> line.replace("quorate: 1", "quorate: 8")).toList());
+                .map(line -> line.replace("quorate: 1", "quorate: 9")).toList());
     }
 
     @Test

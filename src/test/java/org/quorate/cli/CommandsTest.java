@@ -233,7 +233,7 @@ class CommandsTest {
         assertThat(design).hasContent(byHand);
 
         assertThat(run("format", file("d.yaml"))).isEqualTo(new Outcome(0, "", ""));
-        assertThat(design).content().isEqualTo("# sites\n\nquorate: 8\n\ntopology: # ours\n  sites:\n    - {name: a}\n");
+        assertThat(design).content().isEqualTo("# sites\n\nquorate: 9\n\ntopology: # ours\n  sites:\n    - {name: a}\n");
         assertThat(run("format", "--check", file("d.yaml"))).isEqualTo(new Outcome(0, "", ""));
         assertThat(run("format", EXAMPLE).err()).contains("is not a design file");
     }

@@ -31,7 +31,7 @@ class DiffBrevityTest {
 
     @Test
     void objectsWithSpacesInTheirNamesShareAnEntry() throws IOException {
-        String design = "quorate: 8\ntopology: {racks: [%s]}\ncluster: {nodes: [{node: n1}]}\n";
+        String design = "quorate: 9\ntopology: {racks: [%s]}\ncluster: {nodes: [{node: n1}]}\n";
         Path before = Files.writeString(folder.resolve("old.yaml"), design.formatted("{id: a, name: Cage A}, {id: b, name: Row B}"));
         Path after = Files.writeString(folder.resolve("new.yaml"), design.formatted(""));
 

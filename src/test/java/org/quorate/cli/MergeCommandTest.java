@@ -17,7 +17,7 @@ class MergeCommandTest {
     private static final String BASE =
             """
                     # the shop
-                    quorate: 8
+                    quorate: 9
 
                     topology:
                       hosts:
@@ -162,7 +162,7 @@ class MergeCommandTest {
 
     @Test
     void aConflictBetweenDifferentKeysIsMarked() throws IOException {
-        String base = "quorate: 8\ndesign:\n  outside:\n    - {task: Create the database., when: after}\n";
+        String base = "quorate: 9\ndesign:\n  outside:\n    - {task: Create the database., when: after}\n";
         Files.writeString(folder.resolve("base"), base);
 
         assertThat(merge(base.replace("after", "before"), base.replace("after", "after, blocks: [db]")).code()).isEqualTo(1);
@@ -179,11 +179,11 @@ class MergeCommandTest {
 
     @Test
     void aNameThatALaterVersionTakesForARangeStaysOneName() throws IOException {
-        String base = BASE.replace("quorate: 8", "quorate: 1");
+        String base = BASE.replace("quorate: 9", "quorate: 1");
         Files.writeString(folder.resolve("base"), base);
         String their = BASE.replace("hosts:", "networks: [{name: ring0, purpose: cluster, openPorts: [22]}]\n  hosts:");
         assertThat(merge(base.replace("# lent\n", "# lent\n    - {name: db..old, cores: 4} # ours\n"), their).code()).isZero();
-        assertThat(ours).content().contains("quorate: 8", "openPorts: [22]", "{name: db..old, id: db..old, cores: 4} # ours");
+        assertThat(ours).content().contains("quorate: 9", "openPorts: [22]", "{name: db..old, id: db..old, cores: 4} # ours");
     }
 
     @Test
@@ -222,7 +222,7 @@ class MergeCommandTest {
 
     @Test
     void twoNewNodesHaveTwoNumbersOrItIsSaid() throws IOException {
-        String base = "quorate: 8\ncluster:\n  nodes:\n    - {node: alpha}\n    - {node: beta}\n";
+        String base = "quorate: 9\ncluster:\n  nodes:\n    - {node: alpha}\n    - {node: beta}\n";
         Files.writeString(folder.resolve("base"), base);
         assertThat(merge(base + "    - {node: gamma}\n", base + "    - {node: delta}\n").code()).isZero();
         assertThat(ours).hasContent(base + "    - {node: gamma}\n    - {node: delta, nodeId: 4}\n");
@@ -235,7 +235,7 @@ class MergeCommandTest {
     @Test
     void whatOneChangesForARangeCountsForWhatTheOtherAddsToIt() throws IOException {
         String base = """
-                quorate: 8
+                quorate: 9
                 topology:
                   hosts:
                     - name: node1..node2
@@ -262,16 +262,16 @@ class MergeCommandTest {
 
     @Test
     void bothTogetherHaveRemovedAll() throws IOException {
-        String base = "quorate: 8\ncluster:\n  name: x\n  resources:\n    - {primitive: a, agent: \"systemd:a\"}\n";
+        String base = "quorate: 9\ncluster:\n  name: x\n  resources:\n    - {primitive: a, agent: \"systemd:a\"}\n";
         String more = "    - {primitive: b, agent: \"systemd:b\"}\n";
         Files.writeString(folder.resolve("base"), base + more);
         assertThat(merge(base, base.replace("systemd:a", "systemd:b").replace("primitive: a", "primitive: b")).code()).isZero();
-        assertThat(ours).content().startsWith("quorate: 8\ncluster:\n  name: x\n").doesNotContain("primitive");
+        assertThat(ours).content().startsWith("quorate: 9\ncluster:\n  name: x\n").doesNotContain("primitive");
     }
 
     private static final String FENCED =
             """
-                    quorate: 8
+                    quorate: 9
                     topology:
                       hosts:
                         - {name: n1, controller: {address: 10.1.0.1}}

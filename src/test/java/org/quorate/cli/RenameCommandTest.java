@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RenameCommandTest {
 
     private static final String TEXT = """
-            quorate: 8
+            quorate: 9
             topology:
               racks: [{name: web}]
               hosts:

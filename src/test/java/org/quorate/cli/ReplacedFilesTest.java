@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ReplacedFilesTest {
 
     private static final String DESIGN = """
-            quorate: 8
+            quorate: 9
             topology:
               hosts: [{name: birch, cores: 8}] # Zürich
             cluster:

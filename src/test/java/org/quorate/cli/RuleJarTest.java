@@ -28,7 +28,7 @@ class RuleJarTest {
     private static final Path JDK_TOOLS = Path.of(System.getProperty("java.home"), "bin");
     private static final Pattern BLOCK = Pattern.compile("(?ms)^```(?:sh|\\w+ title=\"(?<name>.+?)\")\\n(?<text>.*?)^```$");
     private static final String DESIGN = """
-            quorate: 8
+            quorate: 9
             cluster:
               name: shop
               nodes: [{node: node1}]

@@ -19,7 +19,7 @@ class SiteConnectionsTest {
     private static final Path CASES = Path.of("src/test/resources/cases/conditions");
     private static final String CONDITION = "a link joins east and west";
     private static final String TWO_ROOMS = """
-            quorate: 8
+            quorate: 9
             goals: [{survive: [host]}]
             topology:
               sites: [{name: east}, {name: west}]

@@ -39,7 +39,7 @@ class CommentsTest {
     }
 
     private static List<String> lines() throws IOException {
-        return Files.readString(SAMPLE).replace("quorate: 1", "quorate: 8").lines().toList();
+        return Files.readString(SAMPLE).replace("quorate: 1", "quorate: 9").lines().toList();
     }
 
     private static String indent(String line) {
@@ -49,7 +49,7 @@ class CommentsTest {
     @Test
     void follow_their_element_when_it_is_renamed_and_others_come_and_go() throws UnusableFileException {
         DesignText.Parsed parsed = DesignText.parse("a.yaml", """
-                quorate: 8
+                quorate: 9
 
                 topology:
                   sites:
@@ -60,7 +60,7 @@ class CommentsTest {
                 """);
         Design changed = Edit.rename(ElementId.of("two"), "deux").then(Edit.remove("", List.of(ElementId.of("one")))).apply(parsed.design());
         assertThat(DesignText.print(changed, parsed.comments())).isEqualTo("""
-                quorate: 8
+                quorate: 9
 
                 topology:
                   sites:
@@ -73,7 +73,7 @@ class CommentsTest {
     void of_another_layout_are_kept() throws UnusableFileException {
         DesignText.Parsed parsed = DesignText.parse("a.yaml", """
                 # head
-                quorate: 8 # version
+                quorate: 9 # version
                 settings:
                   severities:
                     FEN-01: off # why
@@ -90,7 +90,7 @@ class CommentsTest {
         assertThat(DesignText.print(parsed.design(), parsed.comments())).isEqualTo("""
                 # head
 
-                quorate: 8 # version
+                quorate: 9 # version
 
                 topology:
                   sites: # all of them
@@ -109,7 +109,7 @@ class CommentsTest {
     @Test
     void of_what_is_not_written_move_and_that_is_said() throws UnusableFileException {
         DesignText.Parsed parsed = DesignText.parse("a.yaml", """
-                quorate: 8
+                quorate: 9
                 topology:
                   feeds:
                     - name: a
@@ -123,7 +123,7 @@ class CommentsTest {
                 "Line 5, column 7: This comment moves to the parent entry, because its own entry is not saved.",
                 "Line 7, column 1: This comment moves to the end of the file, because its entry is not saved.");
         assertThat(DesignText.print(parsed.design(), parsed.comments())).isEqualTo("""
-                quorate: 8
+                quorate: 9
 
                 topology:
                   feeds:
@@ -136,7 +136,7 @@ class CommentsTest {
     @Test
     void are_told_from_signs_within_texts() throws UnusableFileException {
         DesignText.Parsed parsed = DesignText.parse("a.yaml", """
-                quorate: 8
+                quorate: 9
 
                 design:
                   title: "no # comment"
@@ -147,7 +147,7 @@ class CommentsTest {
                 """);
         assertThat(parsed.design().info().notes()).isEqualTo("text # no comment\n# none either");
         assertThat(DesignText.print(parsed.design(), parsed.comments())).isEqualTo("""
-                quorate: 8
+                quorate: 9
 
                 design:
                   title: "no # comment"
@@ -161,7 +161,7 @@ class CommentsTest {
     @Test
     void within_brackets_over_several_lines_are_kept() throws UnusableFileException {
         DesignText.Parsed parsed = DesignText.parse("a.yaml", """
-                quorate: 8
+                quorate: 9
                 topology:
                   sites: [
                     # first

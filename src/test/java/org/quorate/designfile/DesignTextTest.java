@@ -25,7 +25,7 @@ class DesignTextTest {
             # Two nodes in Berlin
             # second line
 
-            quorate: 8
+            quorate: 9
 
             design:
               title: Berlin
@@ -78,7 +78,7 @@ class DesignTextTest {
     @Test
     void formatKeepsACommentAtTheEndOfItsList() throws UnusableFileException {
         String formatted = DesignText.format(DesignText.parse("x.yaml", """
-                quorate: 8
+                quorate: 9
                 cluster:
                   properties: {
                     no-quorum-policy: stop
@@ -112,7 +112,7 @@ class DesignTextTest {
         String text = """
                 # mine
 
-                quorate: 8
+                quorate: 9
 
                 # the room
                 topology:
@@ -182,7 +182,7 @@ class DesignTextTest {
     @Test
     void values_may_stand_without_quotes_and_in_any_order() throws UnusableFileException {
         Primitive read = DesignText.parse("a.yaml", """
-                quorate: 8
+                quorate: 9
                 cluster:
                   resources:
                     - meta: {allow-migrate: true, priority: 010}

@@ -58,11 +58,11 @@ class DirectCableFileTest {
         DesignText.Parsed old = DesignFile.read(file);
         DesignFile.write(file, cabled(old.design(), "a", "b"), old.comments());
 
-        assertThat(Files.readString(file)).startsWith("quorate: 8\n").contains("through: a", "through: b", "# the left one");
+        assertThat(Files.readString(file)).startsWith("quorate: 9\n").contains("through: a", "through: b", "# the left one");
         assertThat(folder.resolve("pair.yaml.v1.bak")).hasContent(UNCABLED);
         DesignText.Parsed raised = DesignFile.read(file);
         Design uncabled = DirectCables.disconnect(DirectCable.all(raised.design().topology()).getFirst()).apply(raised.design());
-        assertThat(DesignText.write(uncabled, raised.comments())).isEqualTo(UNCABLED.replace("quorate: 1", "quorate: 8"));
+        assertThat(DesignText.write(uncabled, raised.comments())).isEqualTo(UNCABLED.replace("quorate: 1", "quorate: 9"));
     }
 
     @Test

@@ -61,7 +61,7 @@ class FormatVersionTest {
 
     @Test
     void aNewTextHasTheCurrentVersionWhateverItsKeys() throws UnusableFileException {
-        assertThat(DesignText.print(parsed("quorate: 1").design(), Comments.NONE)).isEqualTo("quorate: 8\n");
+        assertThat(DesignText.print(parsed("quorate: 1").design(), Comments.NONE)).isEqualTo("quorate: 9\n");
     }
 
     @Test
@@ -71,7 +71,7 @@ class FormatVersionTest {
 
         DesignFile.write(file, withDisk(old.design()), old.comments());
 
-        assertThat(file).hasContent(VERSION_2.replace("quorate: 2", "quorate: 8").replace("vm1}", "vm1, disks: [/srv/a.raw]}"));
+        assertThat(file).hasContent(VERSION_2.replace("quorate: 2", "quorate: 9").replace("vm1}", "vm1, disks: [/srv/a.raw]}"));
         assertThat(folder.resolve("web.yaml.v2.bak")).hasContent(VERSION_2);
     }
 
@@ -80,7 +80,7 @@ class FormatVersionTest {
         DesignText.Parsed saved = savedWithDisk(VERSION_1);
 
         assertThat(saved.design()).isEqualTo(withDisk(parsed(VERSION_1).design()));
-        assertThat(saved.comments().text()).startsWith("quorate: 8\n")
+        assertThat(saved.comments().text()).startsWith("quorate: 9\n")
                 .contains("# the shop", "{name: vm2..vm4, id: vm2..vm4}", "{node: n1, asWritten: true}", "operations: []");
     }
 
@@ -88,9 +88,9 @@ class FormatVersionTest {
     @ValueSource(strings = {VERSION_1, VERSION_2})
     void formattingRaisesTheVersionOnlyIfItChangesMore(String text) throws UnusableFileException {
         DesignText.Parsed formatted = parsed(DesignText.format(parsed(text)));
-        String earlier = formatted.comments().text().replace("quorate: 8", "quorate: 3");
+        String earlier = formatted.comments().text().replace("quorate: 9", "quorate: 3");
 
-        assertThat(formatted.version()).isEqualTo(8);
+        assertThat(formatted.version()).isEqualTo(9);
         assertThat(formatted.design()).isEqualTo(parsed(text).design());
         assertThat(DesignText.format(parsed(earlier))).isEqualTo(earlier);
     }
@@ -109,7 +109,7 @@ class FormatVersionTest {
 
         DesignText.Parsed merged = parsed(new DesignMerge(parsed(VERSION_1), savedWithDisk(VERSION_1), theirs).text(Side.OURS));
 
-        assertThat(merged.version()).isEqualTo(8);
+        assertThat(merged.version()).isEqualTo(9);
         assertThat(merged.design()).isEqualTo(withDisk(theirs.design()));
         assertThat(merged.design().topology().all(Primitive.class)).hasSize(2).allMatch(resource -> resource.operations().isEmpty());
     }

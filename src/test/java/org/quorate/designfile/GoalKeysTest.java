@@ -53,7 +53,7 @@ class GoalKeysTest {
         Design old = DesignFile.read(file).design();
         for (Design changed : List.of(old.withGoals(design.goals()), old.withSettings(design.settings()))) {
             DesignFile.write(file, changed, DesignFile.read(file).comments());
-            assertThat(DesignFile.read(file)).matches(saved -> saved.version() == 8 && saved.design().equals(changed));
+            assertThat(DesignFile.read(file)).matches(saved -> saved.version() == 9 && saved.design().equals(changed));
         }
     }
 
@@ -68,7 +68,7 @@ class GoalKeysTest {
 
         DesignFile.write(file, changed, DesignFile.read(file).comments());
 
-        assertThat(DesignFile.read(file)).matches(saved -> saved.version() == 8 && saved.design().equals(changed));
+        assertThat(DesignFile.read(file)).matches(saved -> saved.version() == 9 && saved.design().equals(changed));
         assertThat(folder.resolve("web.yaml.v4.bak")).hasSameTextualContentAs(released);
     }
 

@@ -34,7 +34,7 @@ class InPlaceTest {
                         sites: [{name: berlin}, {name: "bonn"}]
                         feeds:
                         - {name: f, ups: false} # no supply yet
-                    quorate: 8
+                    quorate: 9
                     # the end
                     """;
 
@@ -57,7 +57,7 @@ class InPlaceTest {
     void aMisspeltKeyIsCorrectedInItsPlace() throws UnusableFileException {
         String text =
                 """
-                        quorate: 8
+                        quorate: 9
                         cluster:
                           resources:
                             - primitive: ip
@@ -92,14 +92,14 @@ class InPlaceTest {
     @Test
     void itemsInBracketsKeepTheirCommentsInAnotherOrder() throws UnusableFileException {
         String text = """
-                quorate: 8
+                quorate: 9
                 topology:
                   sites: [
                     {name: berlin},
                     {name: bonn}  # leased
                     ]
                 """;
-        Design reordered = DesignText.parse("next.yaml", "{quorate: 8, topology: {sites: [{name: bonn}, {name: berlin}]}}").design();
+        Design reordered = DesignText.parse("next.yaml", "{quorate: 9, topology: {sites: [{name: bonn}, {name: berlin}]}}").design();
 
         assertThat(after(text, _ -> reordered)).containsSubsequence("bonn", "berlin").containsPattern("bonn.*# leased");
     }
@@ -107,7 +107,7 @@ class InPlaceTest {
     @Test
     void theHeadingOfASectionStays() throws UnusableFileException {
         String text = """
-                quorate: 8
+                quorate: 9
                 topology:
                   sites:
                     # ===== north =====
@@ -132,7 +132,7 @@ class InPlaceTest {
 
     @Test
     void aNewItemIsOneNewLine() throws UnusableFileException {
-        String waived = "quorate: 8\nsettings:\n    waivers:\n    # first\n    - {rule: A-1} # why\n    - {rule: A-3}";
+        String waived = "quorate: 9\nsettings:\n    waivers:\n    # first\n    - {rule: A-1} # why\n    - {rule: A-3}";
         assertThat(after(waived, waive("A-1", "A-2", "A-3"))).isEqualTo(waived.replace("# why\n", "# why\n    - {rule: A-2}\n"));
         assertThat(after(waived, waive("A-1", "A-3", "A-4"))).isEqualTo(waived + "\n    - {rule: A-4}");
         assertThat(after(waived, waive("A-1"))).isEqualTo(waived.replace("\n    - {rule: A-3}", ""));
@@ -140,9 +140,9 @@ class InPlaceTest {
 
     @Test
     void aNewItemLooksLikeItsNeighbours() throws UnusableFileException {
-        String lines = "quorate: 8\nsettings:\n  waivers:\n  - rule: A-1\n  - rule: A-3\n";
+        String lines = "quorate: 9\nsettings:\n  waivers:\n  - rule: A-1\n  - rule: A-3\n";
         assertThat(after(lines, waive("A-1", "A-3", "A-4"))).isEqualTo(lines + "  - rule: A-4\n");
-        String brackets = "quorate: 8\nsettings:\n  waivers: [\n    {rule: A-1}, # 1\n    {rule: A-3}  # 3\n  ]\n";
+        String brackets = "quorate: 9\nsettings:\n  waivers: [\n    {rule: A-1}, # 1\n    {rule: A-3}  # 3\n  ]\n";
         assertThat(after(brackets, waive("A-1", "A-3", "A-4")))
                 .isEqualTo(brackets.replace("{rule: A-3}  # 3\n", "{rule: A-3},  # 3\n    {rule: A-4}\n"));
     }

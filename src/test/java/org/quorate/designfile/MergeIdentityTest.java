@@ -17,7 +17,7 @@ class MergeIdentityTest {
             "    - {rule: GOAL-01, object: shop, failure: birch, reason: A spare is on order., until: 2030-01-31}\n";
     private static final String SETTINGS = "settings:\n  waivers:\n" + RISK;
     private static final String BASE = """
-            quorate: 8
+            quorate: 9
             design:
               outside:
                 - Open the firewall. # ask Bob

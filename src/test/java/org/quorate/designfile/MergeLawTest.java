@@ -18,7 +18,7 @@ class MergeLawTest {
     private static final String BASE =
             """
                     # the shop
-                    quorate: 8
+                    quorate: 9
 
                     topology:
                       racks:

@@ -39,7 +39,7 @@ class MigrationsTest {
         assertThat(DesignText.print(parsed.design(), parsed.comments())).isEqualTo("""
                 # an old design
 
-                quorate: 8
+                quorate: 9
 
                 topology:
                   hosts:
@@ -86,7 +86,7 @@ class MigrationsTest {
             DesignFile.write(file, parsed.design(), parsed.comments());
         }
         assertThat(directory.resolve("old.yaml.v0.bak")).hasContent(VERSION_0);
-        assertThat(DesignFile.read(file).version()).isEqualTo(8);
+        assertThat(DesignFile.read(file).version()).isEqualTo(9);
     }
 
     private static final String VERSION_1 = """
@@ -115,7 +115,7 @@ class MigrationsTest {
                 Optional.of(LocalDate.of(2030, 3, 1)), Optional.empty());
         DesignFile.write(file, parsed.design().withSettings(parsed.design().settings().withWaivers(List.of(waiver))), parsed.comments());
 
-        assertThat(file).content().startsWith("quorate: 8\n")
+        assertThat(file).content().startsWith("quorate: 9\n")
                 .contains("- {rule: NET-05, reason: A second switch is ordered., by: A. Miller, until: 2030-03-01}");
         assertThat(directory.resolve("web.yaml.v1.bak")).hasContent(VERSION_1);
         assertThat(DesignFile.read(file).design().settings().waivers()).containsExactly(waiver);
@@ -130,7 +130,7 @@ class MigrationsTest {
         Scenario scenario = new Scenario("quick", "", List.of(List.of("a")), expected);
         DesignFile.write(file, parsed.design().withScenarios(List.of(scenario)), parsed.comments());
 
-        assertThat(file).content().startsWith("quorate: 8\n").contains("expect: {nobodyFenced: true, within: 60}");
+        assertThat(file).content().startsWith("quorate: 9\n").contains("expect: {nobodyFenced: true, within: 60}");
         assertThat(directory.resolve("web.yaml.v1.bak")).hasContent(VERSION_1);
         assertThat(DesignFile.read(file).design().scenarios()).containsExactly(scenario);
     }

@@ -83,10 +83,10 @@ class PathKeysTest {
         DesignFile.write(file, changed, old.comments());
 
         DesignText.Parsed raised = DesignFile.read(file);
-        assertThat(raised.version()).isEqualTo(8);
+        assertThat(raised.version()).isEqualTo(9);
         assertThat(raised.design()).isEqualTo(changed);
         assertThat(folder.resolve("web.yaml.v3.bak")).hasContent(released);
-        assertThat(DesignText.write(old.design(), raised.comments())).isEqualTo(released.replace("quorate: 3", "quorate: 8"));
+        assertThat(DesignText.write(old.design(), raised.comments())).isEqualTo(released.replace("quorate: 3", "quorate: 9"));
     }
 
     @Test

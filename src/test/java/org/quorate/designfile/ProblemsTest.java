@@ -80,11 +80,11 @@ class ProblemsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', ignoreLeadingAndTrailingWhitespace = true, value = {
         "''                                      | The file is empty.",
-        "just text                               | Line 1, column 1: This file is not a Quorate design. A design begins with the line 'quorate: 8'.",
-        "<cib/>                                  | Line 1, column 1: This file is not a Quorate design. A design begins with the line 'quorate: 8'.",
-        "- a                                     | Line 1, column 1: This file is not a Quorate design. A design begins with the line 'quorate: 8'.",
-        "quorate: 9                              | Line 1, column 10: The file was created by a newer Quorate (format version 9; this release reads up to 8). Upgrade Quorate.",
-        "quorate: -1                             | Line 1, column 10: The key quorate specifies the file format version. Expected a number up to 8.",
+        "just text                               | Line 1, column 1: This file is not a Quorate design. A design begins with the line 'quorate: 9'.",
+        "<cib/>                                  | Line 1, column 1: This file is not a Quorate design. A design begins with the line 'quorate: 9'.",
+        "- a                                     | Line 1, column 1: This file is not a Quorate design. A design begins with the line 'quorate: 9'.",
+        "quorate: 10                             | Line 1, column 10: The file was created by a newer Quorate (format version 10; this release reads up to 9). Upgrade Quorate.",
+        "quorate: -1                             | Line 1, column 10: The key quorate specifies the file format version. Expected a number up to 9.",
         "quorate: 1;design: a: b                 | Line 2, column 10: A key is not allowed here. If a value contains \": \", put it in quotes.",
         "quorate: 1;\tdesign: a                  | Line 2, column 1: YAML does not allow tabs for indentation. Use spaces.",
         "quorate: 1;design: {title: \"a          | Line 2, column 17: This quote is not closed on the same line. Add the closing quote.",
@@ -131,7 +131,7 @@ class ProblemsTest {
 
     @Test
     void make_the_file_unusable() {
-        UnusableFileException unusable = catchThrowableOfType(UnusableFileException.class, () -> DesignText.parse("a.yaml", "quorate: 9"));
+        UnusableFileException unusable = catchThrowableOfType(UnusableFileException.class, () -> DesignText.parse("a.yaml", "quorate: 10"));
         assertThat(unusable.file()).isEqualTo("a.yaml");
         assertThat(unusable.problems()).extracting(FileProblem::severity).containsOnly(Severity.ERROR);
     }
@@ -179,7 +179,7 @@ class ProblemsTest {
     @Test
     void a_no_break_space_after_a_value_counts_only_in_quotes() throws UnusableFileException {
         String text = """
-                quorate: 8%1$s
+                quorate: 9%1$s
                 design: {title: "Shop\u00A0"}
                 cluster:
                   resources:

@@ -17,7 +17,7 @@ import org.quorate.model.ElementId;
 class RangeMergeTest {
 
     private static final String BASE = """
-            quorate: 8
+            quorate: 9
             topology:
               pdus: [{name: pdu1..pdu2, address: "10.0.8.{n}"}]
               networks: [{name: ring0, purpose: cluster}]

@@ -35,7 +35,7 @@ class ShortFormsTest {
 
     private static final String TEXT =
             """
-                    quorate: 8
+                    quorate: 9
 
                     topology:
                       networks: [{name: ring0, purpose: cluster}]
@@ -87,7 +87,7 @@ class ShortFormsTest {
             "{name: n1..n2, controller: {address: \"10.0.0.{n*10}\"}} | 10.0.0.{n*10} cannot be expanded",
             "{name: n1..n2, watchdog: w{n}} | needs quotes"})
     void whatIsNoRangeIsSaidWhereItStands(String host, String message) {
-        assertThatThrownBy(() -> design("quorate: 8\ntopology:\n  hosts:\n    - " + host + "\n"))
+        assertThatThrownBy(() -> design("quorate: 9\ntopology:\n  hosts:\n    - " + host + "\n"))
                 .hasMessageContaining("Line 4").hasMessageContaining(message);
     }
 
@@ -113,7 +113,7 @@ class ShortFormsTest {
     void aResourceHasTheOperationsThatItsAgentAdvises() throws UnusableFileException {
         String text =
                 """
-                        quorate: 8
+                        quorate: 9
                         cluster:
                           resources:
                             - {primitive: db, agent: ocf:heartbeat:pgsql}
@@ -133,7 +133,7 @@ class ShortFormsTest {
 
     @Test
     void whatIsMigratedHasTheTimesForThat() throws UnusableFileException {
-        String text = "quorate: 8\ncluster: {resources: [{primitive: vm, agent: \"ocf:heartbeat:VirtualDomain\"%s}]}";
+        String text = "quorate: 9\ncluster: {resources: [{primitive: vm, agent: \"ocf:heartbeat:VirtualDomain\"%s}]}";
         assertThat(operations(design(text.formatted("")), "vm")).containsExactly("start 0s", "stop 0s", "monitor 10s");
         assertThat(operations(design(text.formatted(", meta: {allow-migrate: \"true\"}")), "vm")).containsExactly("start 0s", "stop 0s",
                 "monitor 10s", "migrate_to 0s", "migrate_from 0s");
@@ -174,7 +174,7 @@ class ShortFormsTest {
                 DesignText.write(old.design().withInfo(new Info("shop", "", "", "", List.of(), Optional.empty(), Optional.empty())),
                         old.comments());
         for (String text : List.of(DesignText.format(old), saved)) {
-            assertThat(text).startsWith("quorate: 8").contains("fencing:").doesNotContain("fence_watchdog");
+            assertThat(text).startsWith("quorate: 9").contains("fencing:").doesNotContain("fence_watchdog");
             assertThat(design(text).topology()).isEqualTo(old.design().topology());
         }
     }
@@ -184,7 +184,7 @@ class ShortFormsTest {
         assertThat(design(TEXT).topology().fenceDevices()).extracting(Primitive::name).containsExactly("fence-node1", "fence-node2",
                 "fence-node3");
         String twoWays = """
-                quorate: 8
+                quorate: 9
                 topology:
                   pdus: [{name: pdu1, address: 10.0.9.1}, {name: pdu2, address: 10.0.9.2}]
                   hosts:
@@ -247,7 +247,7 @@ class ShortFormsTest {
 
     @Test
     void whatIsWrongInARangeIsSaidOnce() {
-        assertThatThrownBy(() -> design("quorate: 8\ntopology: {hosts: [{name: node1..node3, rack: r1, memory: 64G}]}"))
+        assertThatThrownBy(() -> design("quorate: 9\ntopology: {hosts: [{name: node1..node3, rack: r1, memory: 64G}]}"))
                 .isInstanceOfSatisfying(UnusableFileException.class,
                         refused -> assertThat(refused.problems()).extracting(FileProblem::message)
                                 .containsExactly("rack is not a valid key for the host node1. Did you mean place?",
@@ -262,12 +262,12 @@ class ShortFormsTest {
     @Test
     void aRangeKeepsItsCommentWhenItsMembersChangePlaces() throws UnusableFileException {
         DesignText.Parsed parsed = DesignText.parse("x.yaml", """
-                quorate: 8
+                quorate: 9
                 topology:
                   hosts: [{name: n1..n2, # bought together
                     cores: 4}, {name: spare}]
                 """);
-        Design swapped = design("quorate: 8\ntopology: {hosts: [{name: n2, cores: 4}, {name: n1, cores: 4}, {name: spare}]}");
+        Design swapped = design("quorate: 9\ntopology: {hosts: [{name: n2, cores: 4}, {name: n1, cores: 4}, {name: spare}]}");
 
         String text = DesignText.write(swapped, parsed.comments());
 
@@ -304,7 +304,7 @@ class ShortFormsTest {
     }
 
     private static final String THREE = """
-            quorate: 8
+            quorate: 9
             topology:
               racks: [{name: r1}]
               networks: [{name: ring0, purpose: cluster}]
@@ -359,11 +359,11 @@ class ShortFormsTest {
 
     @Test
     void theNumbersOfNodesStayWhenAnotherGoes() throws UnusableFileException {
-        String text = "quorate: 8\ncluster:\n  nodes:\n    - {node: alpha}\n    - {node: beta}\n    - {node: gamma}\n";
+        String text = "quorate: 9\ncluster:\n  nodes:\n    - {node: alpha}\n    - {node: beta}\n    - {node: gamma}\n";
         DesignText.Parsed parsed = DesignText.parse("x.yaml", text);
         Design next = Edit.remove("", List.of(ElementId.of("node.alpha"))).apply(parsed.design());
         assertThat(DesignText.write(next, parsed.comments()))
-                .isEqualTo("quorate: 8\ncluster:\n  nodes:\n    - {node: beta, nodeId: 2}\n    - {node: gamma, nodeId: 3}\n");
+                .isEqualTo("quorate: 9\ncluster:\n  nodes:\n    - {node: beta, nodeId: 2}\n    - {node: gamma, nodeId: 3}\n");
     }
 
     @Test
@@ -375,7 +375,7 @@ class ShortFormsTest {
         assertThat(DesignText.format(DesignText.parse("x.yaml", formatted))).isEqualTo(formatted);
         assertThat(DesignText.tree(design(formatted))).isEqualTo(DesignText.tree(parsed.design()));
         String full = DesignText.print(parsed.design(), Comments.NONE);
-        assertThat(full).startsWith("quorate: 8").contains("fence-node3").doesNotContain("..", "defaults");
+        assertThat(full).startsWith("quorate: 9").contains("fence-node3").doesNotContain("..", "defaults");
         assertThat(design(full)).isEqualTo(parsed.design());
     }
 
@@ -398,7 +398,7 @@ class ShortFormsTest {
 
     @Test
     void ofTwoHostsWithOneNameNoneIsTaken() throws UnusableFileException {
-        String text = "quorate: 8\ntopology: {hosts: [{name: a, id: a1}, {name: a, id: a2}]}\ncluster: {nodes: [{node: a}%s]}";
+        String text = "quorate: 9\ntopology: {hosts: [{name: a, id: a1}, {name: a, id: a2}]}\ncluster: {nodes: [{node: a}%s]}";
         assertThat(design(text.formatted("")).topology().all(ClusterNode.class)).extracting(ClusterNode::machine)
                 .containsExactly(Optional.empty());
         assertThat(design(text.formatted(", {node: b, machine: a1}")).topology().all(ClusterNode.class)).extracting(ClusterNode::machine)
@@ -407,14 +407,14 @@ class ShortFormsTest {
 
     @Test
     void aNodeMoreChangesNoOthersNumber() throws UnusableFileException {
-        Design design = design("quorate: 8\ncluster: {nodes: [{node: alpha}, {node: beta}, {node: node1}]}");
+        Design design = design("quorate: 9\ncluster: {nodes: [{node: alpha}, {node: beta}, {node: node1}]}");
         assertThat(design.topology().all(ClusterNode.class)).extracting(node -> node.nodeId().orElseThrow()).containsExactly("1", "2", "3");
     }
 
     @Test
     void emptyLinesStayAroundARangeThatIsWrittenOut() throws UnusableFileException {
         String text = """
-                quorate: 8
+                quorate: 9
                 topology:
                   sites: [{name: s}]
                   racks:
@@ -444,20 +444,20 @@ class ShortFormsTest {
             "node1..node5000, limit of 1000 objects",
     })
     void aRangeThatCannotBeMeantIsRefused(String name, String why) {
-        assertThatThrownBy(() -> design("quorate: 8\ntopology: {hosts: [{name: " + name + "}]}")).hasMessageContaining(why);
+        assertThatThrownBy(() -> design("quorate: 9\ntopology: {hosts: [{name: " + name + "}]}")).hasMessageContaining(why);
     }
 
     @ParameterizedTest
     @CsvSource({"n01..n03, n02", "n8..10, n9", "r1-n1..r1-n3, r1-n2", "web1-on-g01..web3-on-g03, web2-on-g02", "1..3, 2",
             "pc2024001..pc2024003, pc2024002"})
     void namesKeepTheirForm(String range, String second) throws UnusableFileException {
-        assertThat(design("quorate: 8\ntopology: {hosts: [{name: " + range + "}]}").topology().all(Host.class)).extracting(Host::name)
+        assertThat(design("quorate: 9\ntopology: {hosts: [{name: " + range + "}]}").topology().all(Host.class)).extracting(Host::name)
                 .element(1).isEqualTo(second);
     }
 
     @Test
     void anEditedElementIsCutOutOfItsRange() throws UnusableFileException {
-        String text = "quorate: 8\r\ntopology:\r\n  hosts:\r\n    - {cores: 8, name: n01..16} # all";
+        String text = "quorate: 9\r\ntopology:\r\n  hosts:\r\n    - {cores: 8, name: n01..16} # all";
         DesignText.Parsed parsed = DesignText.parse("x.yaml", text);
         assertThat(DesignText.write(onHost(parsed.design(), "n05", host -> host.withWatchdog(Optional.of("w"))), parsed.comments()))
                 .isEqualTo(text.replace("16", "04") + "\r\n    - {cores: 8, watchdog: w, name: n05}\r\n    - {cores: 8, name: n06..16}");
@@ -466,7 +466,7 @@ class ShortFormsTest {
     @Test
     void defaultsCountForOneElementByTheNumberInItsIdOrName() throws UnusableFileException {
         String text = """
-                quorate: 8
+                quorate: 9
                 topology:
                   hosts:
                     - defaults: {controller: {address: "10.0.9.{n+10}"}, watchdog: "w{n}"}
@@ -482,7 +482,7 @@ class ShortFormsTest {
     @Test
     void remoteAndGuestNodesAreOnTheMachinesOfTheirNames() throws UnusableFileException {
         String text = """
-                quorate: 8
+                quorate: 9
                 topology: {hosts: [{name: far, controller: {address: 10.0.9.9}}], virtualMachines: [{name: guest}]}
                 cluster:
                   fencing: {by: [controller]}
@@ -496,7 +496,7 @@ class ShortFormsTest {
         assertThat(vm.machine()).contains(ElementId.of("guest"));
         Design without = Edit.put("", vm.withMachine(Optional.empty())).apply(parsed.design());
         assertThat(design(DesignText.write(without, parsed.comments()))).isEqualTo(without);
-        assertThat(design(text.replace("quorate: 8", "quorate: 1")).topology().all(Primitive.class))
+        assertThat(design(text.replace("quorate: 9", "quorate: 1")).topology().all(Primitive.class))
                 .allMatch(each -> each.machine().isEmpty());
     }
 
@@ -512,20 +512,20 @@ class ShortFormsTest {
     @CsvSource({"IPaddr2, Did you mean ocf:heartbeat:IPaddr2?", "fence_ipmlan, Did you mean stonith:fence_ipmilan?",
             "systemd:web@{n}.service, \"systemd:web@{n}.service\""})
     void aMessageShowsWhatToWrite(String agent, String meant) {
-        assertThatThrownBy(() -> design("quorate: 8\ncluster:\n  resources:\n    - {primitive: a1..a2, agent: " + agent + "}\n"))
+        assertThatThrownBy(() -> design("quorate: 9\ncluster:\n  resources:\n    - {primitive: a1..a2, agent: " + agent + "}\n"))
                 .hasMessageContaining(meant);
     }
 
     @Test
     void defaultsEndBeforeANewElementThatLacksThem() throws UnusableFileException {
-        Host bare = design("quorate: 8\ntopology: {hosts: [{name: bare, cores: 16}]}").topology().all(Host.class).findFirst().orElseThrow();
+        Host bare = design("quorate: 9\ntopology: {hosts: [{name: bare, cores: 16}]}").topology().all(Host.class).findFirst().orElseThrow();
         assertThat(after(Edit.put("", bare)))
                 .isEqualTo(TEXT.replace("cores: 4}\n", "cores: 4}\n    - defaults: {}\n    - name: bare\n      cores: 16\n"));
     }
 
     @Test
     void theCommentsOfARangeStayWhenItsFirstGoes() throws UnusableFileException {
-        String text = "quorate: 8\ntopology:\n  hosts:\n    # above\n    - {name: n1..n2, watchdog: \"w{n}\"} # beside\n";
+        String text = "quorate: 9\ntopology:\n  hosts:\n    # above\n    - {name: n1..n2, watchdog: \"w{n}\"} # beside\n";
         DesignText.Parsed parsed = DesignText.parse("x.yaml", text);
         assertThat(DesignText.write(Edit.remove("", List.of(ElementId.of("n1"))).apply(parsed.design()), parsed.comments()))
                 .isEqualTo(text.replace("n1..", "").replace("\"w{n}\"", "w2"));

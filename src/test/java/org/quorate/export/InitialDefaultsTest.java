@@ -40,7 +40,7 @@ class InitialDefaultsTest {
 
     @Test
     void anImportedDesignAddsNone() throws Exception {
-        assertThat(InitialDefaults.of(edited("  name: oak\n", "  name: oak\n  validateWith: pacemaker-3.9\n"), ExportOptions.DEFAULT))
+        assertThat(InitialDefaults.of(edited("  name: oak\n", "  name: oak\n  importedCib: true\n"), ExportOptions.DEFAULT))
                 .isEmpty();
     }
 

@@ -62,14 +62,14 @@ class OwnAgentsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"quorate: 9", "quorate: new", "quorate: 4\nagents: {a: connects clients 80}",
+    @ValueSource(strings = {"quorate: 10", "quorate: new", "quorate: 4\nagents: {a: connects clients 80}",
             "quorate: 3\nagents: {a: is nothing}", "quorate: 3\nagents: {a: [is server]}"})
     void aMistakeIsRefused(String profile) {
         assertThatThrownBy(() -> ProfileText.parse("p", profile, RuleCatalogue.standard())).isInstanceOf(UnusableFileException.class);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "quorate: 3", "quorate: 8"})
+    @ValueSource(strings = {"", "quorate: 3", "quorate: 9"})
     void everyVersionCanUseEveryStatement(String version) throws Exception {
         String profile = version + "\nagents: {a: is keeps-data, b: connects clients 80/tcp}";
 

@@ -12,6 +12,7 @@ import org.quorate.analysis.values.Durations;
 import org.quorate.model.Operation;
 import org.quorate.model.Primitive;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.Remedy;
 import org.quorate.simulate.whatif.timeline.TimelineStep;
 import org.quorate.text.Names;
 
@@ -24,7 +25,8 @@ final class ShortenMonitor implements Cure {
     @Override
     public List<Candidate> against(Trouble trouble) {
         return trouble.last().timeline().stream().filter(step -> step.kind() == TimelineStep.Kind.DETECTION)
-                .flatMap(step -> step.elements().stream()).distinct().flatMap(id -> trouble.topology().find(id, Primitive.class).stream())
+                .flatMap(step -> step.elements().stream()).distinct()
+                .flatMap(id -> trouble.facts().topology().find(id, Primitive.class).stream())
                 .limit(MOST_RESOURCES).flatMap(failed -> SECONDS.stream().flatMap(seconds -> shortening(failed, seconds).stream()))
                 .toList();
     }
@@ -46,8 +48,8 @@ final class ShortenMonitor implements Cure {
         if (intervals.isEmpty()) {
             return Optional.empty();
         }
-        Edit edit = Edit.put("Shorten the monitor interval of %s to %s".formatted(resource.name(), Names.listed(intervals)),
-                resource.withOperationSet(resource.operationSet().withList(operations)));
+        Edit edit = Remedy.change("Shorten the monitor interval of %s to %s".formatted(resource.name(), Names.listed(intervals)),
+                resource.id(), Primitive.class, each -> each.withOperationSet(each.operationSet().withList(operations)));
         return Optional.of(new Candidate(edit, Optional.of(resource.id()), Candidate.Effort.CONFIGURATION));
     }
 

@@ -18,7 +18,7 @@ public record Origins(boolean cib, boolean corosync, boolean sbd) {
 
     public static Origins of(Topology topology) {
         Cluster cluster = topology.cluster();
-        boolean fromCib = cluster.validateWith().isPresent();
+        boolean fromCib = cluster.importedCib();
         boolean fromCorosync = !cluster.corosync().layout().isEmpty();
         boolean cib = !fromCorosync || fromCib || !cluster.properties().isEmpty() || topology.all(Resource.class).findAny().isPresent();
         boolean corosync = !fromCib || fromCorosync || isConnected(topology);

@@ -74,11 +74,10 @@ public record Reconnection(Primitive connection, List<String> holders, long inte
         return connection.operations().stream().filter(each -> each.name().equals(name)).findFirst();
     }
 
-    /// Only a CIB shows that an operation is really missing.
+    /// An import may lack operations that the cluster has.
     private static long timeout(Facts facts, Primitive connection, String action) {
         Cluster cluster = facts.topology().cluster();
-        boolean isKnown = operation(connection, action).isPresent()
-                || (cluster.validateWith().isPresent() && !cluster.unknown().contains(ClusterPart.OPERATIONS));
+        boolean isKnown = operation(connection, action).isPresent() || !cluster.unknown().contains(ClusterPart.OPERATIONS);
         return facts.actions().timeout(connection, action).filter(_ -> isKnown).orElse(ReconnectDefaults.USUAL_TIMEOUT);
     }
 

@@ -72,7 +72,7 @@ public final class SbdFacts {
 
     /// Whether somebody has told an option of sbd beside a CIB whose fence devices need disks, and nothing of the disks.
     private boolean isPartOnly(Sbd told) {
-        return topology.cluster().validateWith().isPresent() && !told.options().containsKey("SBD_DEVICE")
+        return topology.cluster().importedCib() && !told.options().containsKey("SBD_DEVICE")
                 && !diskDevices.get().isEmpty();
     }
 

@@ -45,7 +45,7 @@ public final class ClusterSoftware {
                 .narrowedTo(ofPcs(topology.target().pcs().orElse(""))).narrowedTo(ofDc);
         pacemaker = stated.narrowedTo(ofPlatform(platform.orElse(""))).narrowedTo(ofCib);
         isVersionStated = stated.narrowedTo(PacemakerVersion.parse(platform.orElse(""))).narrowedTo(ofCib).isKnown();
-        isDeployed = topology.cluster().validateWith().isPresent() && pacemaker.equals(ofDc.narrowedTo(ofCib));
+        isDeployed = topology.cluster().importedCib() && pacemaker.equals(ofDc.narrowedTo(ofCib));
         build = running.filter(text -> !text.matches("[0-9.]*"));
         distribution = platform.flatMap(Distribution::find);
     }

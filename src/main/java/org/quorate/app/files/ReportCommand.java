@@ -73,7 +73,7 @@ public final class ReportCommand {
     /// A review of a cluster tells what was found there, unless the reviewer wants the design alone.
     private void ask() {
         Opened reviewed = store.present();
-        boolean isOfCluster = reviewed.design().topology().cluster().validateWith().isPresent();
+        boolean isOfCluster = reviewed.design().topology().cluster().importedCib();
         Since alone = new Since("No comparison", isOfCluster
                 ? "The report checks the current design. The running cluster differs until you apply your changes."
                 : "The report checks the current design.", Optional::empty);

@@ -9,8 +9,11 @@ public final class FormatVersion {
     /// From this version on, a file may omit what follows from the rest, so the same words can mean more than in version 1.
     public static final int OF_SHORT_FORMS = 2;
 
+    /// From this version on, `importedCib` states the origin of a design. Before, `validateWith` implied it.
+    public static final int OF_STATED_ORIGIN = 9;
+
     /// The version that is written, and the newest that is read.
-    public static final int CURRENT = 8;
+    public static final int CURRENT = 9;
 
     private FormatVersion() {
     }

@@ -160,7 +160,7 @@ public final class Differences {
 
     /// An imported CIB has no addresses either, but its corosync.conf is unknown.
     private static boolean isDraft(Design design) {
-        return design.topology().cluster().validateWith().isEmpty() && design.topology().all(ClusterNode.class).findAny().isPresent();
+        return !design.topology().cluster().importedCib() && design.topology().all(ClusterNode.class).findAny().isPresent();
     }
 
     private static Map<ObjectKey, Thing> corosync(Design design, Design other) {

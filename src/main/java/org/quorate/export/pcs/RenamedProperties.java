@@ -34,7 +34,7 @@ record RenamedProperties(List<PropertyMatch> matches, boolean isImported) {
     static RenamedProperties between(Design before, Design after) {
         List<PropertyMatch> matches = PropertyMatch.between(before.topology(), after.topology()).stream()
                 .filter(match -> match.isSame() || mayHaveNewerName(match)).toList();
-        return new RenamedProperties(matches, before.topology().cluster().validateWith().isPresent());
+        return new RenamedProperties(matches, before.topology().cluster().importedCib());
     }
 
     /// A cluster can have been updated within its series since the design was saved.

@@ -50,7 +50,7 @@ final class Net16AddressesInTheirNetwork extends BuiltInRule {
     /// An address of a link without a known network, on a machine whose addresses are known. A plan may lack a port; an import has
     /// all that the node has listed.
     private static Stream<Problem> portless(Facts facts) {
-        boolean isImported = facts.topology().cluster().validateWith().isPresent();
+        boolean isImported = facts.topology().cluster().importedCib();
         return facts.topology().all(ClusterNode.class).flatMap(node -> {
             List<Port> ports = facts.topology().find(node.machine(), Machine.class).map(Machine::ports).orElse(List.of());
             List<String> own =

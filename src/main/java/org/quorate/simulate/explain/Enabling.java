@@ -9,6 +9,7 @@ import org.quorate.model.Design;
 import org.quorate.model.NvSet;
 import org.quorate.model.Resource;
 import org.quorate.model.Value;
+import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.Edit;
 
 /// Enables a resource: removes `target-role=Stopped` from it and its members, and overrides a value that they inherit.
@@ -45,10 +46,12 @@ final class Enabling {
                 at -> at.flatMap(child -> resources.parent(child.name()))).limit(3).anyMatch(at -> at.orElseThrow().name().equals(name)));
     }
 
-    /// Changes the resources as the design has them, since the facts have their effective configuration.
     private static Design withRole(Design design, List<? extends Resource> resources, Optional<String> role) {
-        return Edit.put("", resources.stream().flatMap(each -> design.topology().find(each.id(), Resource.class).stream())
-                .map(each -> each.withMetaAttributes(NvSet.with(each.metaAttributes(), TARGET_ROLE, role.map(Value::of)))).toList())
-                .apply(design);
+        Design changed = design;
+        for (Resource resource : resources) {
+            changed = Changes.element(changed, resource.id(), Resource.class,
+                    each -> each.withMetaAttributes(NvSet.with(each.metaAttributes(), TARGET_ROLE, role.map(Value::of))));
+        }
+        return changed;
     }
 }

@@ -143,8 +143,8 @@ public record RollingUpdate(List<Step> steps, List<String> cautions) {
 
     private static List<String> cautions(Facts facts) {
         return Stream.of(
-                facts.topology().cluster().validateWith()
-                        .map(_ -> "This plan assumes that the cluster has exactly this configuration. Apply pending changes first."),
+                Optional.of("This plan assumes that the cluster has exactly this configuration. Apply pending changes first.")
+                        .filter(_ -> facts.topology().cluster().importedCib()),
                 Optional.of(Placement.estimate(facts).unmanaged()).filter(names -> !names.isEmpty())
                         .map(names -> "Stop or move unmanaged resources manually: %s.".formatted(Ranges.of(names))))
                 .flatMap(Optional::stream).toList();

@@ -23,7 +23,7 @@ class DirectCableLawTest {
 
     private static final int HOSTS = 4;
     private static final String DESIGN = """
-            quorate: 8
+            quorate: 9
             topology:
               sites: [{name: s1..s4}]
               networks: [{name: ring, purpose: cluster, subnet: 10.0.0.0/24}, {name: lan, purpose: service, subnet: 10.0.1.0/24}]

@@ -245,7 +245,7 @@ class SavingTest {
         window.run(Command.SAVE);
 
         List<String> sample = Files.readAllLines(Path.of("samples/two-node-qdevice.yaml"));
-        assertThat(Files.readAllLines(file)).startsWith("quorate: 8").containsSubsequence(sample.subList(2, sample.size()));
+        assertThat(Files.readAllLines(file)).startsWith("quorate: 9").containsSubsequence(sample.subList(2, sample.size()));
     }
 
     @Test
@@ -436,7 +436,7 @@ class SavingTest {
         session.commit(Edit.put("Add", Host.named(SPARE, "spare")));
         store.save(file);
 
-        assertThat(file).content().startsWith("quorate: 8\n");
+        assertThat(file).content().startsWith("quorate: 9\n");
         assertThat(TestWindow.read(file).topology().elements()).containsExactlyInAnyOrderElementsOf(session.design().topology().elements());
         assertThat(folder.resolve("shop.yaml.v1.bak")).hasContent(earlier);
     }

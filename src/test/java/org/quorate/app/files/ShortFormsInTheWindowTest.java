@@ -22,7 +22,7 @@ import org.quorate.model.edit.Edit;
 class ShortFormsInTheWindowTest {
 
     private static final String TEXT = """
-            quorate: 8
+            quorate: 9
             topology:
               racks: [{name: r1}]
               networks: [{name: ring0, purpose: cluster}]

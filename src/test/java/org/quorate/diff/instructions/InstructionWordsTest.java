@@ -12,7 +12,7 @@ import org.quorate.rules.DesignCheck;
 class InstructionWordsTest {
 
     private static final String NODES = """
-            quorate: 8
+            quorate: 9
             cluster:
               name: oak
               nodes: [{node: oak1, addresses: [198.51.100.1]}, {node: oak2, addresses: [198.51.100.2]}]

@@ -166,7 +166,7 @@ class AnsibleExporterTest {
         assertThat(playbook(upstream("plain.yaml")).at("/vars/ha_cluster_resource_defaults/meta_attrs/0/attrs").toString())
                 .isEqualTo("[{\"name\":\"resource-stickiness\",\"value\":\"1\"}]");
         String imported = Files.readString(PlaybookRun.CASES.resolve("plain.yaml")).replace("  name: oak\n",
-                "  name: oak\n  validateWith: pacemaker-3.9\n");
+                "  name: oak\n  importedCib: true\n");
         assertThat(playbook(DesignFile.read(Files.writeString(folder.resolve("imported.yaml"), imported)).design()).toString())
                 .doesNotContain("resource-stickiness");
     }

@@ -177,7 +177,7 @@ class DriftImportTest {
 
     /// Imports a cluster, and returns the removed and the added lines without their indentation. No difference may be left.
     private List<String> changedLines(String text, Path cluster) throws IOException {
-        String before = text.replaceFirst("(?m)^quorate: [2-7]$", "quorate: 8");
+        String before = text.replaceFirst("(?m)^quorate: [2-8]$", "quorate: 9");
         Path design = Files.writeString(folder.resolve("design.yaml"), before);
         Answer answer = Answer.to("import", cluster.toString(), "-o", design.toString());
         assertThat(answer.code()).as(answer.err()).isZero();

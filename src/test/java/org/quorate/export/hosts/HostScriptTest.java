@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -21,7 +20,6 @@ import org.quorate.designfile.DesignFile;
 import org.quorate.designfile.DesignText;
 import org.quorate.export.ExportOptions;
 import org.quorate.finding.UnusableFileException;
-import org.quorate.model.Components;
 import org.quorate.model.Design;
 import org.quorate.model.Distribution;
 
@@ -326,7 +324,7 @@ class HostScriptTest {
     @CsvSource({"5, passed", "70, failed"})
     void unknownSbdSettingsAreNotComparedWithDefaults(int seconds, String result) throws IOException {
         export(Designs.cluster().nodes(3).remote("remote1").property("stonith-watchdog-timeout", "60s")
-                .cluster(cluster -> Components.with(cluster, "validateWith", Optional.of("pacemaker-3.9"))).design());
+                .cluster(cluster -> cluster.withImportedCib(true)).design());
         String setup = "printf 'SBD_WATCHDOG_DEV=/dev/watchdog0\\nSBD_WATCHDOG_TIMEOUT=" + seconds + "' >/etc/default/sbd; ";
         assertThat(on("remote1", setup + CHECK).output()).containsPattern(result + " +SBD_WATCHDOG_TIMEOUT")
                 .contains("Verify manually: the SBD settings").doesNotContain("SBD_WATCHDOG_DEV");

@@ -24,7 +24,6 @@ import org.quorate.export.corosync.CorosyncExporter;
 import org.quorate.export.pcs.CorosyncCommands.Command;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Cluster;
-import org.quorate.model.Components;
 import org.quorate.model.Design;
 
 /// What a change script says and does about the quorum device, the tie breaker, and options that need a restart.
@@ -123,7 +122,7 @@ class CorosyncChangeTest {
     void aCibAloneDoesNotShowThatTheQuorumDeviceIsMissing() throws UnusableFileException {
         Design withDevice = design("2 device");
         Design draft = DesignText.parse("old.yaml", "quorate: 6\ncluster:\n  name: oak\n  nodes: [{node: oak1..oak2}]\n").design();
-        Cluster ofCib = Components.with(draft.topology().cluster(), "validateWith", Optional.of("pacemaker-3.9"));
+        Cluster ofCib = draft.topology().cluster().withImportedCib(true);
         Design imported = draft.withTopology(draft.topology().withCluster(ofCib));
 
         assertThat(CorosyncChange.of(imported, withDevice).commands())

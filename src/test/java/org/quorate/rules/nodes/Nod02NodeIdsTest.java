@@ -8,7 +8,6 @@ import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.finding.Severity;
 import org.quorate.model.ClusterNode;
-import org.quorate.model.Components;
 import org.quorate.rules.RuleVerdict;
 
 class Nod02NodeIdsTest {
@@ -45,7 +44,7 @@ class Nod02NodeIdsTest {
     @Test
     void aCibAloneWithOtherIds() {
         Designs cib = id(id(Designs.cluster().nodes(3), "node1", "node1"), "node2", "c97a3ee5-02d8-4fad-a9fb-a79ae2b35549")
-                .cluster(each -> Components.with(each, "validateWith", Optional.of("pacemaker-3.9")));
+                .cluster(each -> each.withImportedCib(true));
         RuleVerdict.of(rule, cib).finds(on("node1", "node2").ofCase("not-numbers").as(Severity.WARNING))
                 .as(Severity.WARNING).everyFixRemoves();
     }

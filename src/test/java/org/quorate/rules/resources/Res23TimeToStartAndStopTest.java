@@ -106,7 +106,7 @@ class Res23TimeToStartAndStopTest {
 
     @Test
     void aConnectionStopsAtOnce() {
-        RuleVerdict.of(rule, Designs.cluster().nodes(2).remote("r1"))
+        RuleVerdict.of(rule, Designs.cluster().nodes(2).remote("r1").withoutOperations("r1"))
                 .finds(on("r1").at("op").stating("start", "20s", "60s").omitting("stop")).everyFixRemoves();
     }
 

@@ -28,7 +28,7 @@ class Res24MonitoredTest {
 
     @Test
     void aLostRemoteNodeIsNotNoticed() {
-        RuleVerdict.of(rule, Designs.cluster().nodes(2).remote("r1"))
+        RuleVerdict.of(rule, Designs.cluster().nodes(2).remote("r1").withoutOperations("r1"))
                 .finds(on("r1").ofCase("remote-node").as(Severity.ERROR)).everyFixRemoves();
     }
 

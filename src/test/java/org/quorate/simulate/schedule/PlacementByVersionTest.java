@@ -130,8 +130,8 @@ class PlacementByVersionTest {
         play.then("standby:node2");
 
         assertThat(Play.changes(play.then("unstandby:node2"))).isEmpty();
-        assertThat(Facts.of(design.topology().withCluster(Components.with(design.topology().cluster(), "validateWith",
-                Optional.of("pacemaker-3.9")))).topology().cluster().resourceDefaults()).as("an imported CIB").isEmpty();
+        assertThat(Facts.of(design.topology().withCluster(design.topology().cluster().withImportedCib(true)))
+                .topology().cluster().resourceDefaults()).as("an imported CIB").isEmpty();
     }
 
     @ParameterizedTest

@@ -31,8 +31,8 @@ class FailedFencingTest {
 
     /// Only node2 may connect to edge, which has no fence device.
     private static Designs strandedRemote() {
-        return Designs.cluster().nodes(5).fenceEach().remote("edge").confine("edge", "node2").resource("app").location("app", "edge",
-                "100");
+        return Designs.cluster().nodes(5).fenceEach().remote("edge").operation("edge", "monitor", "60s").confine("edge", "node2")
+                .resource("app").location("app", "edge", "100");
     }
 
     private static List<Event> events(WhatIf whatIf, String... words) throws UnclearEventException {

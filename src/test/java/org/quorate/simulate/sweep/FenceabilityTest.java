@@ -50,7 +50,7 @@ class FenceabilityTest {
     @Test
     void aGuestNodeWithTheAddressOfAnotherVmHasOneVerdict() throws UnusableFileException {
         Facts facts = Facts.of(DesignText.parse("guests.yaml", """
-                quorate: 8
+                quorate: 9
                 topology:
                   networks: [{name: lan, purpose: cluster}]
                   hosts: [{name: n1..n2, controller: {address: "10.9.0.{n}"}}]

@@ -13,7 +13,8 @@ import org.quorate.simulate.whatif.timeline.TimelineStep.Kind;
 class RemoteAndGuestLossesTest {
 
     static Designs remote() {
-        return Designs.cluster().hosts(3).remote("remote1").fenceEach().location("remote1", "node1", "100").resource("backup").confine("backup", "remote1");
+        return Designs.cluster().hosts(3).remote("remote1").operation("remote1", "monitor", "60s").fenceEach()
+                .location("remote1", "node1", "100").resource("backup").confine("backup", "remote1");
     }
 
     static Designs guest() {

@@ -37,11 +37,11 @@ final class Fen60NodesReturnInTime extends BuiltInRule {
         boolean isVirtual = facts.platform().isPresent() || facts.nodes().clusterNodes().stream()
                 .anyMatch(node -> facts.topology().find(node.machine(), VirtualMachine.class).isPresent());
         // a CIB does not say what its nodes are
-        boolean mayBeVirtual = isVirtual || facts.topology().cluster().validateWith().isPresent();
+        boolean mayBeVirtual = isVirtual || facts.topology().cluster().importedCib();
         Optional<Long> waited = known.hasDisks() ? known.messageWait() : Optional.of(known.waitMillis()).filter(_ -> known.waits());
         String written = sbd.options().getOrDefault(DELAY, "no");
         // of a cluster's sbd somebody may have told one value only
-        String said = sbd.options().containsKey(DELAY) || facts.topology().cluster().validateWith().isEmpty()
+        String said = sbd.options().containsKey(DELAY) || !facts.topology().cluster().importedCib()
                 ? " and %s is %s, so".formatted(DELAY, written) : ". Unless %s is set,".formatted(DELAY);
         return waited.flatMap(wait -> {
             long fenced = facts.totem().detection() + FenceDelays.of(facts).longest() + wait;

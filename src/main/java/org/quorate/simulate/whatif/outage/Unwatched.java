@@ -24,8 +24,7 @@ import org.quorate.simulate.whatif.state.ClusterCondition;
 /// stays
 /// online for the cluster, and what ran there started, until something else touches the connection.
 ///
-/// The export removes the monitor that pcs adds by default. A guest node's connection always has one. A remote connection
-/// is assumed to have one unless it comes from a CIB; RES-24 reports its absence as an error, which puts the prediction in doubt.
+/// The export removes the monitor that pcs adds by default. A guest node's connection always has one.
 /// A connection whose monitor has `on-fail=block` has the same result, and so has `ignore` if no monitored resource runs on the node.
 ///
 /// Source: seen on a cluster with Pacemaker 2.1.5; daemons/controld/controld_remote_ra.c; lib/pengine/remote.c (`pe_create_remote_xml`)
@@ -41,8 +40,7 @@ final class Unwatched {
         Cluster cluster = facts.topology().cluster();
         List<Primitive> known = cluster.unknown().contains(ClusterPart.OPERATIONS) ? List.of()
                 : facts.topology().all(Primitive.class)
-                        .filter(primitive -> !facts.isFenceDevice(primitive) && primitive.guestNode().isEmpty())
-                        .filter(primitive -> !facts.isRemoteConnection(primitive) || cluster.validateWith().isPresent()).toList();
+                        .filter(primitive -> !facts.isFenceDevice(primitive) && primitive.guestNode().isEmpty()).toList();
         names = new HashSet<>(without(known.stream(), monitor -> !Actions.isOfPromoted(monitor)));
         facts.topology().all(Primitive.class).filter(each -> facts.actions().ignoresLostConnection(each).isPresent())
                 .forEach(connection -> names.add(connection.name()));

@@ -37,7 +37,8 @@ class Fen04RemoteNodesCoveredTest {
     @Test
     void aHostOfTheSameName() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).fenceEach().host("far")
-                        .with(Primitive.of(Designs.id("connection"), "far", AgentName.ocf("pacemaker", "remote"))))
+                        .with(Primitive.of(Designs.id("connection"), "far", AgentName.ocf("pacemaker", "remote")))
+                        .operation("far", "monitor", "60s"))
                 .cites("machine", "far");
     }
 }

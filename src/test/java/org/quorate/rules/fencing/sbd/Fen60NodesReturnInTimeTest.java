@@ -3,11 +3,9 @@ package org.quorate.rules.fencing.sbd;
 import static org.quorate.rules.ExpectedProblem.on;
 
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.finding.Severity;
-import org.quorate.model.Components;
 import org.quorate.rules.RuleVerdict;
 
 class Fen60NodesReturnInTimeTest {
@@ -23,7 +21,7 @@ class Fen60NodesReturnInTimeTest {
         RuleVerdict
                 .of(rule,
                         slow().sbdOption("SBD_DELAY_START", "90")
-                                .cluster(cluster -> Components.with(cluster, "validateWith", Optional.of("pacemaker-3.9"))))
+                                .cluster(cluster -> cluster.withImportedCib(true)))
                 .as(Severity.INFO);
         RuleVerdict.of(rule, slow().sbdOption("SBD_DELAY_START", "130")).findsNothing();
     }

@@ -154,6 +154,8 @@ final class DesignForms {
                 section("CIB",
                         Field.of("validateWith", "CIB schema", Editors.optionalText("from the Pacemaker version")).help("CIB schema version (validate-with)"),
                         Field.of("cibAttributes", "CIB attributes", Editors.options()).help("Attributes of the <cib> XML element, such as epoch"),
+                        Field.of("importedCib", "Origin", Controls.<Boolean>readOnly(isImported -> isImported ? "imported" : "planned"))
+                                .help("An imported CIB says nothing about Corosync, SBD and hardware"),
                         Field.of("unknown", "Not imported", Controls.<List<ClusterPart>>readOnly(
                                 parts -> parts.isEmpty() ? "nothing" : String.join(", ", parts.stream().map(ClusterPart::words).toList())))
                                 .help("Configuration that was missing from the imported files. Add it with File > Import."),
