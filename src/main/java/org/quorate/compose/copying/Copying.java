@@ -116,7 +116,9 @@ public final class Copying {
     /// @param verb by which the history tells a paste from a duplicate
     private static Optional<Offer> paste(Design design, Design clip, Design spared, String verb) {
         Map<ElementId, ElementId> ids = there(design, clip);
-        Design fitting = fitting(design, clip);
+        // A template that the design has is left out, but its primitives must still be known as connections.
+        List<Primitive> withAgents = clip.topology().all(Primitive.class).map(clip.topology()::withInheritedAgent).toList();
+        Design fitting = fitting(design, Edit.put("", withAgents).apply(clip));
         if (fitting.topology().elements().size() == 0) {
             return Optional.empty();
         }
@@ -136,7 +138,8 @@ public final class Copying {
         boolean isOneSite = roots.size() == 1 && fitting.topology().find(roots.getFirst(), Site.class).isPresent();
         fitting.diagram().spots().forEach((id, spot) -> Optional.ofNullable(ids.get(id)).ifPresent(copy -> spots.put(copy, roots.contains(id) ? aside(spot, isOneSite) : spot)));
         String label = verb + (roots.size() == 1 ? fitting.topology().find(roots.getFirst()).orElseThrow().name() : Count.of(roots.size(), "object"));
-        Edit edit = Edit.put(label, copies).then(Edit.put(label, watching(design, copies, names))).then(Edit.of(label, each -> each.withDiagram(each.diagram().with(spots))));
+        Edit edit = Edit.put(label, copies).then(Edit.of(label, transcript::withHeirsRenumbered))
+                .then(Edit.put(label, watching(design, copies, names))).then(Edit.of(label, each -> each.withDiagram(each.diagram().with(spots))));
         return Optional.of(new Offer(label, edit, roots.stream().map(ids::get).toList()));
     }
 

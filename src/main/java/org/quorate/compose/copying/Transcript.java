@@ -1,6 +1,7 @@
 package org.quorate.compose.copying;
 
 import java.lang.reflect.RecordComponent;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,9 +18,11 @@ import org.quorate.compose.Addresses;
 import org.quorate.compose.Fresh;
 import org.quorate.compose.drop.NewMachine;
 import org.quorate.compose.naming.CopyNames;
+import org.quorate.model.AgentName;
 import org.quorate.model.Bundle;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Components;
+import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Equipment;
@@ -35,6 +38,7 @@ import org.quorate.model.Resolution;
 import org.quorate.model.Topology;
 import org.quorate.model.Value;
 import org.quorate.model.VirtualMachine;
+import org.quorate.model.edit.Changes;
 
 /// Writes elements anew under other ids. What must not occur twice in a design gets the next value (addresses, node ids) or
 /// is left to be made (ids of the CIB's inner objects, outlets, devices, disks and mount points). What is free in the design stays.
@@ -49,20 +53,37 @@ final class Transcript {
     private final Map<String, String> names;
     private final Fresh fresh;
     private final Map<String, Optional<String>> addresses = new HashMap<>();
+    /// the copies that use a template, as they must resolve
+    private final List<Primitive> heirs = new ArrayList<>();
 
     /// @param copies has the templates that are copied too
     /// @param names  old name to new name
     Transcript(Topology into, Topology copies, Map<ElementId, ElementId> ids, Map<String, String> names, Fresh fresh) {
-        this.into = into;
+        this.into = new Resolution(into).topology();
         this.copies = copies;
-        this.taken = Addresses.used(into);
+        this.taken = Addresses.used(this.into);
         this.names = names;
         this.ids = ids;
         this.fresh = fresh;
     }
 
     Element of(Element element) {
-        return renumbered((Element) written(Resolution.withoutIds(element)));
+        Element copy = (Element) written(Resolution.withoutIds(element));
+        if (copy instanceof Primitive primitive && primitive.template().isPresent()) {
+            heirs.add(renumbered(new Resolution(copies.templateOf(primitive).isPresent() ? copies : into).of(primitive)));
+            return primitive.withAgent(AgentName.OF_TEMPLATE);
+        }
+        return renumbered(copy);
+    }
+
+    /// Renumbers the pasted copies that use a template, because that can hold an address or another unique value.
+    Design withHeirsRenumbered(Design pasted) {
+        Design design = pasted;
+        for (Primitive heir : heirs) {
+            design = Changes.element(design, heir.id(), Primitive.class,
+                    each -> each.withInstanceAttributes(heir.instanceAttributes()).withMetaAttributes(heir.metaAttributes()));
+        }
+        return design;
     }
 
     /// a value with all ids in it replaced, whatever record it is part of
@@ -137,7 +158,7 @@ final class Transcript {
         Primitive result = primitive;
         for (String parameter : Addresses.ADDRESS_PARAMETERS) {
             Optional<String> old = primitive.parameter(parameter);
-            Optional<Value> address = (into.isFenceDevice(withAgent(primitive)) ? ifFree(old) : next(old)).map(Value::of);
+            Optional<Value> address = (into.isFenceDevice(primitive) ? ifFree(old) : next(old)).map(Value::of);
             if (primitive.parameter(parameter).isPresent()) {
                 result = result.withInstanceAttributes(NvSet.with(result.instanceAttributes(), parameter, address));
             }
@@ -169,17 +190,13 @@ final class Transcript {
     }
 
     private AgentBehaviour agent(Primitive primitive) {
-        return AgentDescriptions.bundled().of(withAgent(primitive));
-    }
-
-    private Primitive withAgent(Primitive primitive) {
-        return into.withInheritedAgent(copies.withInheritedAgent(primitive));
+        return AgentDescriptions.bundled().of(primitive);
     }
 
     private boolean isTaken(Primitive copy, String parameter) {
         Optional<String> value = copy.parameter(parameter);
-        String type = withAgent(copy).agent().type();
-        return value.isPresent() && into.all(Primitive.class).anyMatch(other -> withAgent(other).agent().type().equals(type)
+        String type = copy.agent().type();
+        return value.isPresent() && into.all(Primitive.class).anyMatch(other -> other.agent().type().equals(type)
                 && other.parameter(parameter).equals(value));
     }
 

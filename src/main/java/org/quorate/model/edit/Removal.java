@@ -11,6 +11,7 @@ import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Elements;
+import org.quorate.model.Primitive;
 import org.quorate.model.Resolution;
 import org.quorate.model.Topology;
 
@@ -64,7 +65,10 @@ public final class Removal {
         Set<ElementId> gone = closure(design, ids);
         Elements elements = design.topology().elements();
         References lost = References.to(elements, gone);
-        Topology left = new Resolution(design.topology()).keptIn(design.topology().withElements(elements.without(gone)));
+        // A device can lose a list of targets that another one shares. That one gets a copy, and then loses the same targets.
+        Elements others = elements.without(gone);
+        List<Element> primitives = others.of(Primitive.class).map(lost::droppedFrom).toList();
+        Topology left = new Resolution(design.topology()).keptIn(design.topology().withElements(others.with(primitives)));
         List<Element> rest = left.elements().stream().map(lost::droppedFrom).toList();
         Design after = design.withTopology(left.withElements(Elements.of(rest)).withCluster(lost.droppedFrom(left.cluster())))
                 .withDiagram(design.diagram().without(gone)).withScenarios(lost.kept(design.scenarios(), elements));
