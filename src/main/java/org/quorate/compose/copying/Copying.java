@@ -43,6 +43,7 @@ import org.quorate.model.PowerFeed;
 import org.quorate.model.Primitive;
 import org.quorate.model.QuorumDevice;
 import org.quorate.model.Resolution;
+import org.quorate.model.Resource;
 import org.quorate.model.Site;
 import org.quorate.model.Template;
 import org.quorate.model.Topology;
@@ -131,7 +132,8 @@ public final class Copying {
         Design renamed = named.withTopology(preserved.freeIn(named.topology()));
         renamed.topology().elements().forEach(element -> ids.put(element.id(), fresh.id(element.getClass(), element.name())));
         Transcript transcript = new Transcript(design.topology(), renamed.topology(), ids, names, fresh);
-        List<Element> copies = Removal.withoutDangling(renamed.topology().elements().stream().map(transcript::of).toList(),
+        List<Element> copies = Removal.withoutDangling(renamed.topology().elements().stream().map(transcript::of)
+                .map(copy -> withoutMissingContainer(copy, design, renamed)).toList(),
                 id -> ids.containsValue(id) || design.topology().elements().contains(id));
         Map<ElementId, Spot> spots = new LinkedHashMap<>();
         List<ElementId> roots = roots(fitting);
@@ -141,6 +143,12 @@ public final class Copying {
         Edit edit = Edit.put(label, copies).then(Edit.of(label, transcript::withHeirsRenumbered))
                 .then(Edit.put(label, watching(design, copies, names))).then(Edit.of(label, each -> each.withDiagram(each.diagram().with(spots))));
         return Optional.of(new Offer(label, edit, roots.stream().map(ids::get).toList()));
+    }
+
+    private static Element withoutMissingContainer(Element copy, Design design, Design copies) {
+        Optional<String> missing = Renaming.container(copy)
+                .filter(name -> Stream.of(design, copies).allMatch(each -> each.topology().named(Resource.class, name).isEmpty()));
+        return missing.isPresent() ? Renaming.withContainer(copy, Optional.empty()) : copy;
     }
 
     /// What the design has itself, by its id in the clip.

@@ -181,6 +181,11 @@ public final class References {
 
     /// The element without the references that it can be without.
     Element droppedFrom(Element element) {
+        boolean losesContainer = Renaming.container(element).filter(resources::contains).isPresent();
+        return withoutLost(losesContainer ? Renaming.withContainer(element, Optional.empty()) : element);
+    }
+
+    private Element withoutLost(Element element) {
         return switch (element) {
             case Rack rack -> new Rack(rack.id(), rack.name(), kept(rack.site()));
             case PowerFeed feed -> feed.withSite(kept(feed.site()));

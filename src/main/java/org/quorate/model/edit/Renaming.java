@@ -137,13 +137,23 @@ public final class Renaming {
     }
 
     private static Element containerRenamed(Element element, String old, String name) {
-        List<NvSet> meta = switch (element) {
+        return container(element).equals(Optional.of(old)) ? withContainer(element, Optional.of(name)) : element;
+    }
+
+    public static Optional<String> container(Element element) {
+        return NvSet.text(meta(element), CONTAINER);
+    }
+
+    public static Element withContainer(Element element, Optional<String> name) {
+        return (Element) Components.with((Record) element, "metaAttributes", NvSet.with(meta(element), CONTAINER, name.map(Value::of)));
+    }
+
+    private static List<NvSet> meta(Element element) {
+        return switch (element) {
             case Resource resource -> resource.metaAttributes();
             case Template template -> template.metaAttributes();
             default -> List.of();
         };
-        return !NvSet.text(meta, CONTAINER).equals(Optional.of(old)) ? element
-                : (Element) Components.with((Record) element, "metaAttributes", NvSet.with(meta, CONTAINER, Optional.of(Value.of(name))));
     }
 
     /// Patterns apply only to resources that are in no other one.

@@ -13,6 +13,7 @@ import org.quorate.model.Constraint;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Group;
+import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 import org.quorate.model.Tag;
@@ -39,9 +40,9 @@ final class Res40NamesInResources extends BuiltInRule {
     }
 
     private static Stream<Problem> inContainers(Facts facts) {
-        return facts.topology().all(Primitive.class).flatMap(primitive -> primitive.meta(Renaming.CONTAINER).stream()
+        return facts.topology().all(Resource.class).flatMap(resource -> NvSet.text(resource.metaAttributes(), Renaming.CONTAINER).stream()
                 .filter(name -> !facts.resources().exists(name) && !PreservedResources.names(facts.topology()).contains(name))
-                .map(name -> missing(primitive.name(), "the container " + name, List.of(primitive.id())).at(Renaming.CONTAINER)));
+                .map(name -> missing(resource.name(), "the container " + name, List.of(resource.id())).at(Renaming.CONTAINER)));
     }
 
     /// If the input is incomplete, the object may be in the missing part.

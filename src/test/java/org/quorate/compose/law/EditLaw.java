@@ -14,7 +14,6 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.compose.Offer;
 import org.quorate.compose.Verdict;
@@ -28,6 +27,7 @@ import org.quorate.model.ElementId;
 import org.quorate.model.Resource;
 import org.quorate.model.edit.Edit;
 import org.quorate.model.edit.References;
+import org.quorate.model.edit.Renaming;
 import org.quorate.rules.Checker;
 import org.quorate.rules.DesignCheck;
 import org.quorate.rules.Fixer;
@@ -130,7 +130,7 @@ final class EditLaw {
         record(start, "deletions", element.name(), faults(start, ExportedCib.of(folder, after), announced, UnaryOperator.identity()));
     }
 
-    /// A resource must also be complete when it is pasted into another design.
+    /// A resource must also be complete when it is pasted into another design, together with its machine and container.
     private void copy(Start start, Element element) {
         Offer offer = Copying.duplicate(start.design(), List.of(element.id()), Design.EMPTY).orElse(null);
         if (offer != null) {
@@ -138,8 +138,11 @@ final class EditLaw {
             record(start, "copies", element.name(), faults(start, after, Set.of(), UnaryOperator.identity()));
         }
         if (element instanceof Resource) {
-            List<ElementId> withMachine = Stream.concat(Stream.of(element.id()), References.machine(element).stream()).toList();
-            Design clip = Copying.clip(start.design(), withMachine);
+            List<ElementId> selected = new ArrayList<>(List.of(element.id()));
+            References.machine(element).ifPresent(selected::add);
+            Renaming.container(element).flatMap(name -> start.design().topology().named(Resource.class, name))
+                    .ifPresent(container -> selected.add(container.id()));
+            Design clip = Copying.clip(start.design(), selected);
             Design pasted = Copying.paste(Design.EMPTY, clip).orElseThrow().edit().apply(Design.EMPTY);
             ExportedCib alone = ExportedCib.of(folder, pasted);
             List<String> faults = new ArrayList<>();

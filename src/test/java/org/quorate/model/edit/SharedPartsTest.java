@@ -15,6 +15,7 @@ import org.quorate.model.Constraint;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
+import org.quorate.model.Group;
 import org.quorate.model.Nv;
 import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
@@ -118,11 +119,23 @@ class SharedPartsTest {
     }
 
     @Test
-    void aResourceIsDeletedWithItsContainer() throws UnusableFileException {
+    void noResourceKeepsAContainerThatIsMissing() throws UnusableFileException {
         String meta = "<meta_attributes id='m'><nvpair id='p' name='container' value='c'/></meta_attributes>";
         design = imported(CIB.replace("<novel id=\"kept\"/>", meta));
 
         assertThat(without("c").topology().all(Primitive.class)).extracting(Primitive::name).containsExactly("a", "b");
+
+        Design elsewhere = Copying.paste(Design.EMPTY, Copying.clip(design, ids("d"))).orElseThrow().edit().apply(Design.EMPTY);
+        assertThat(effective(elsewhere, "d").meta("container")).isEmpty();
+    }
+
+    @Test
+    void aGroupNoLongerNamesItsDeletedContainer() throws UnusableFileException {
+        String meta = "<meta_attributes id='m'><nvpair id='p' name='container' value='c'/></meta_attributes>";
+        String group = "<group id='g'>" + meta + "<primitive id='e' class='lsb' type='x'/></group>";
+        design = imported(CIB.replace("</resources>", group + "</resources>"));
+
+        assertThat(without("c").topology().named(Group.class, "g").orElseThrow().metaAttributes()).isEmpty();
     }
 
     @Test
