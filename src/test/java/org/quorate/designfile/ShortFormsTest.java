@@ -80,7 +80,7 @@ class ShortFormsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', value = {
-            "{name: n1, place:rack2} | Add a space after the colon of place:.",
+            "{name: n1, place:rack2} | place has no space after its colon.",
             "{name: n1...n3} | n1...n3 is not a valid name range. Use the form node1..node2",
             "{name: node1..tiger} | node1..tiger is not a valid name range",
             "{name: n1, controller: {address: \"10.0.0.{n}\"}} | 10.0.0.{n} cannot be expanded",
