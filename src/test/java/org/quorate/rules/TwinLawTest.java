@@ -89,7 +89,9 @@ class TwinLawTest {
     private static Map<String, Set<String>> results(Design design, Design plain) {
         Facts facts = Facts.of(design.topology());
         Map<String, Set<String>> results = new LinkedHashMap<>();
-        List<Finding> findings = DesignCheck.of(CHECKER, design, facts).findings();
+        // Pacemaker itself tells the twins apart where a template has the agent of remote connections.
+        List<Finding> findings =
+                DesignCheck.of(CHECKER, design, facts).findings().stream().filter(finding -> !finding.rule().equals("REM-36")).toList();
         results.put("the check", lines(findings, finding -> finding.rule() + " " + finding.message()));
         results.put("the sweep", lines(Sweep.of(facts, WhatIf.of(facts, Engine.BUILT_IN), false).run(1, (_, _) -> {}, () -> false)
                 .failures(),

@@ -21,6 +21,7 @@ public final class ConnectionRules {
                 new Rem31ConnectionNotPinned(),
                 new Rem33ReconnectAfterRecovery(),
                 new Rem34DisabledRemoteIsFenced(),
-                new Rem35EntryHasItsNode());
+                new Rem35EntryHasItsNode(),
+                new Rem36ConnectionHasNoTemplate());
     }
 }
