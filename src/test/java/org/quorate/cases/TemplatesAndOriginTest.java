@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.quorate.analysis.Facts;
@@ -101,9 +99,11 @@ class TemplatesAndOriginTest {
     @Test
     void rulesThatGrowExponentiallyAreRefused() {
         String first = "    - {location: l0, resource: app, rules: [{id: r0, score: 1}]}\n";
-        String twice = "    - {location: l%d, resource: app, rules: [{id: r%1$d, score: 1, expressions: [%2$s, %2$s]}]}\n";
-        String others = IntStream.rangeClosed(1, 30).mapToObj(at -> twice.formatted(at, "{rule: {sameAs: r" + (at - 1) + "}}"))
-                .collect(Collectors.joining());
+        StringBuilder others = new StringBuilder();
+        for (int at = 1; at <= 30; at++) {
+            others.append("    - {location: l%d, resource: app, rules: [{id: r%1$d, score: 1, expressions: [%2$s, %2$s]}]}\n"
+                    .formatted(at, "{rule: {sameAs: r" + (at - 1) + "}}"));
+        }
 
         assertThatThrownBy(() -> design(CLUSTER + "  constraints:\n" + first + others)).hasMessageContaining("more than 200 other");
     }

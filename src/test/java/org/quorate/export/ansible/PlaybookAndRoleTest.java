@@ -17,7 +17,6 @@ import org.quorate.export.ExportResult;
 import org.quorate.finding.LeftOut;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Alert;
-import org.quorate.model.Cluster;
 import org.quorate.model.Design;
 import org.quorate.model.FencingLevel;
 import org.quorate.model.Foreign;
@@ -113,9 +112,7 @@ class PlaybookAndRoleTest {
     @Test
     void sbdWithUnknownSettingsIsNotDisabled() throws IOException {
         Designs imported = Designs.cluster().named("shop").nodes(3).property("have-watchdog", "true")
-                .cluster(cluster -> new Cluster(cluster.name(), cluster.corosync(), cluster.sbd(), cluster.properties(), List.of(),
-                        List.of(),
-                        Optional.of("pacemaker-3.9"), Map.of(), List.of()));
+                .cluster(cluster -> cluster.withImportedCib(true));
         assertThat(leftOut(imported)).anyMatch(message -> message.contains("the role would disable it"))
                 .anyMatch(message -> message.startsWith("The design has no corosync.conf"));
         assertThat(play(imported.design()).at("/pre_tasks/2/ansible.builtin.assert/that/0").asString()).startsWith(

@@ -1,4 +1,4 @@
-package org.quorate.model;
+package org.quorate.cases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -15,6 +15,9 @@ import org.quorate.RealTool;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.importing.Importer;
 import org.quorate.importing.NamedText;
+import org.quorate.model.Primitive;
+import org.quorate.model.Resolution;
+import org.quorate.model.Topology;
 
 /// Compares the resolution of templates and references with the actions that crm_simulate schedules.
 class ResolutionRealTest {
