@@ -51,8 +51,7 @@ configuration() {
     new resource op remove fence-node2 monitor
 
     heading 'Remote nodes'
-    new cluster node add-remote --no-default-ops remote1 10.9.0.10
-    new resource op remove remote1 monitor
+    new cluster node add-remote --no-default-ops remote1 10.9.0.10 op start timeout=60s op stop timeout=60s op monitor interval=60s timeout=30s
 
     heading 'Guest node VMs'
     new resource create --no-default-ops vm1 ocf:heartbeat:VirtualDomain config=/etc/libvirt/qemu/vm1.xml

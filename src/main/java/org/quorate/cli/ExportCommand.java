@@ -283,7 +283,9 @@ final class ExportCommand implements Callable<Integer> {
 
     /// The document that a review ends with.
     private int report() throws Refusal, IOException, UnusableFileException {
-        DesignFiles.Named named = files.usingStatus().readOne(inputs);
+        DesignFiles.Named read = files.usingStatus().readOne(inputs);
+        // The report describes the design that an import would store. A comparison needs the real values, and withholds them itself.
+        DesignFiles.Named named = since.isEmpty() ? files.concealed(read) : read;
         boolean isImported = named.comments().text().isEmpty();
         String text = isImported ? DesignText.print(named.design(), named.comments()) : named.comments().text();
         Checker checker = checker(named);

@@ -154,7 +154,7 @@ final class DesignForms {
                 section("CIB",
                         Field.of("validateWith", "CIB schema", Editors.optionalText("from the Pacemaker version")).help("CIB schema version (validate-with)"),
                         Field.of("cibAttributes", "CIB attributes", Editors.options()).help("Attributes of the <cib> XML element, such as epoch"),
-                        Field.of("importedCib", "Origin", Controls.<Boolean>readOnly(isImported -> isImported ? "imported" : "planned"))
+                        Field.of("importedCib", "", Controls.flag("Imported from a cluster"))
                                 .help("An imported CIB says nothing about Corosync, SBD and hardware"),
                         Field.of("unknown", "Not imported", Controls.<List<ClusterPart>>readOnly(
                                 parts -> parts.isEmpty() ? "nothing" : String.join(", ", parts.stream().map(ClusterPart::words).toList())))
