@@ -22,8 +22,7 @@ setup() {
     pcs cluster start --all --wait=180
 
     # Remote nodes
-    pcs cluster node add-remote --no-default-ops remote1 10.9.0.10
-    pcs resource op remove remote1 monitor
+    pcs cluster node add-remote --no-default-ops remote1 10.9.0.10 op start timeout=60s op stop timeout=60s op monitor interval=60s timeout=30s
 }
 
 build() {
@@ -117,8 +116,8 @@ prepare_offline() {
   <node id="1" uname="node1"/>
   <node id="2" uname="node2"/>
 </nodes>'
-        pcs -f before.xml cluster node add-remote --no-default-ops remote1 10.9.0.10
-        pcs -f before.xml resource op remove remote1 monitor
+        pcs -f before.xml cluster node add-remote --no-default-ops remote1 10.9.0.10 op start timeout=60s op stop timeout=60s \
+            op monitor interval=60s timeout=30s
     fi
     grep -q 'type="remote"' before.xml ||
         echo 'new.xml will lack the remote nodes, because setup adds them to a running cluster.' >&2

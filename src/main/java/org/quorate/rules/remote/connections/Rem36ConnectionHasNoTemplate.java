@@ -34,8 +34,9 @@ final class Rem36ConnectionHasNoTemplate extends BuiltInRule {
 
     private static Problem problem(Topology stored, Template template) {
         List<Primitive> connections = connections(stored, template).toList();
-        String message = "Template %1$s has the agent ocf:pacemaker:remote, so Pacemaker creates a remote node named %1$s.";
-        Problem problem = Problem.of(message.formatted(template.name()),
+        String message = "Template %1$s has the agent ocf:pacemaker:remote, so Pacemaker creates a remote node named %1$s."
+                .formatted(template.name());
+        Problem problem = Problem.of(message,
                 Stream.<Element>concat(Stream.of(template), connections.stream()).map(Element::id).toList());
         if (!connections.isEmpty()) {
             String names = Names.listed(connections.stream().map(Primitive::name).toList(), NAMED);
