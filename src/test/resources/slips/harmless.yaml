@@ -1121,3 +1121,10 @@ wiring.power:
   excuses: [other]
   why: The goals of these designs do not cover power.
   source: docs/goals.md
+
+# ---- Origin ----
+
+importedCib:
+  excuses: [set]
+  why: It says where the design came from, and changes no setting of quorum or fencing.
+  source: docs/design-file.md
