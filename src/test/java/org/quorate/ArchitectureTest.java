@@ -15,6 +15,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaMethodCall;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
@@ -36,11 +37,13 @@ import org.junit.jupiter.api.Test;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.software.ClusterSoftware;
 import org.quorate.analysis.software.PacemakerVersion;
+import org.quorate.model.AgentKind;
 import org.quorate.model.AgentName;
 import org.quorate.model.Design;
 import org.quorate.model.FencingLevel;
 import org.quorate.model.Info;
 import org.quorate.model.Intentions;
+import org.quorate.model.Primitive;
 import org.quorate.model.Sbd;
 import org.quorate.model.TargetVersions;
 import org.quorate.model.Topology;
@@ -119,6 +122,22 @@ class ArchitectureTest {
             .and().doNotHaveSimpleName("PlannedLevel")
             .should().accessTargetWhere(target(name("<init>")).and(target(owner(assignableTo(FencingLevel.class).or(assignableTo(Sbd.class))))))
             .orShould().accessTargetWhere(target(name("stonith")).and(target(owner(assignableTo(AgentName.class)))));
+
+    /// The agent of a stored primitive can be in its template, so its topology says what it is. The exceptions model what pcs sees, or
+    /// need the whole agent of a resolved primitive.
+    @ArchTest
+    static void onlyATopologyTellsWhatAPrimitiveIs(JavaClasses classes) {
+        Set<String> askers = new TreeSet<>();
+        for (JavaMethodCall call : classes.get(AgentKind.class).getMethodCallsToSelf()) {
+            boolean readsAgent = call.getOrigin().getMethodCallsFromSelf().stream()
+                    .filter(other -> other.getLineNumber() == call.getLineNumber())
+                    .anyMatch(other -> other.getName().equals("agent") && other.getTargetOwner().isEquivalentTo(Primitive.class));
+            if (readsAgent) {
+                askers.add(call.getOriginOwner().getSimpleName());
+            }
+        }
+        assertThat(askers).containsExactly("Actions", "AgentChange", "ParameterSpelling", "PcsKind", "Topology");
+    }
 
     @ArchTest
     static final ArchRule RULES_USE_ONLY_THE_PATH_OF_EDITS = noClasses().that().resideInAPackage("org.quorate.rules..")

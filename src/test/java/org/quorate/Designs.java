@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.quorate.agents.AdvisedOperations;
 import org.quorate.analysis.Facts;
+import org.quorate.model.AgentKind;
 import org.quorate.model.AgentName;
 import org.quorate.model.Clone;
 import org.quorate.model.Cluster;
@@ -243,7 +244,7 @@ public final class Designs {
 
     /// A remote node with its address and the operations that pcs gives it; its host is `NAME-host`.
     public Designs remote(String name) {
-        long number = 10 + all(Primitive.class).stream().filter(resource -> resource.agent().isRemoteAgent()).count();
+        long number = 10 + all(Primitive.class).stream().filter(resource -> AgentKind.REMOTE.includes(resource.agent())).count();
         host(name + "-host").resource(name, "ocf:pacemaker:remote").param(name, "server", "10.9.0." + number);
         change(Primitive.class, name, each -> each.withOperationSet(Operations.of(AdvisedOperations.of(each.agent()))));
         return machine(name, name + "-host");
@@ -332,7 +333,7 @@ public final class Designs {
     /// Adds an operation. That of a remote connection replaces the default with its name.
     public Designs operation(String primitive, String name, String interval, String... options) {
         return change(Primitive.class, primitive, each -> {
-            List<Operation> defaults = each.agent().isRemoteAgent() ? AdvisedOperations.of(each.agent()) : List.of();
+            List<Operation> defaults = AgentKind.REMOTE.includes(each.agent()) ? AdvisedOperations.of(each.agent()) : List.of();
             List<Operation> kept = each.operations().stream().filter(old -> !old.name().equals(name) || !defaults.contains(old)).toList();
             return each.withOperationSet(each.operationSet().withList(joined(kept, Operation.of(name, interval, pairs(options)))));
         });

@@ -70,8 +70,9 @@ final class NeededHardware {
         long ofNodes = 0;
         for (Element node : before.all(ClusterElement.class).toList()) {
             // A node's first utilization only states the memory that it has.
-            int stated = HardwareChanges.offeredMemory(node);
-            ofNodes += stated == 0 ? 0 : Math.max(0, after.find(node.id()).map(HardwareChanges::offeredMemory).orElse(0) - stated);
+            int stated = HardwareChanges.offeredMemory(before, node);
+            int offered = after.find(node.id()).map(now -> HardwareChanges.offeredMemory(after, now)).orElse(0);
+            ofNodes += stated == 0 ? 0 : Math.max(0, offered - stated);
         }
         return Math.max(ofHosts, ofNodes);
     }

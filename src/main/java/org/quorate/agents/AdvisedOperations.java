@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.quorate.model.AgentKind;
 import org.quorate.model.AgentName;
 import org.quorate.model.Operation;
 
@@ -28,7 +29,7 @@ public final class AdvisedOperations {
 
     /// Those of a resource that is neither promoted nor migrated.
     public static List<Operation> of(AgentName agent) {
-        if (agent.isFenceAgent()) {
+        if (AgentKind.FENCE.includes(agent)) {
             return List.of(MONITOR);
         }
         return Stream.concat(once(agent, ONCE), Stream.of(monitor(agent))).toList();

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.agents.OptionList.Option;
 import org.quorate.agents.StoredValue.Part;
+import org.quorate.model.AgentKind;
 import org.quorate.model.AgentName;
 import org.quorate.model.CibRule;
 import org.quorate.model.ColocationConstraint;
@@ -114,7 +115,7 @@ public final class Disclosure {
     private boolean declares(AgentName agent, String parameter) {
         AgentCatalogue catalogue = AgentCatalogue.bundled();
         return catalogue.hasParameter(catalogue.original(agent).orElse(agent), parameter)
-                || agent.isFenceAgent() && catalogue.isUsualFenceParameter(parameter)
+                || AgentKind.FENCE.includes(agent) && catalogue.isUsualFenceParameter(parameter)
                 || descriptions.describe(agent).mentions(parameter);
     }
 }

@@ -10,6 +10,7 @@ import javax.xml.stream.XMLStreamConstants;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 import org.jspecify.annotations.Nullable;
+import org.quorate.model.AgentKind;
 import org.quorate.model.AgentName;
 
 /// Reads the metadata that an agent prints.
@@ -129,7 +130,7 @@ final class MetadataXml {
         }
         switch (xml.getLocalName()) {
             case "resource-agent" -> text = shortened(attribute(xml, "shortdesc").orElse(""));
-            case "parameter" -> draft = new Draft(xml, name.isFenceAgent());
+            case "parameter" -> draft = new Draft(xml, AgentKind.FENCE.includes(name));
             case "action" -> actions.add(new AgentAction(attribute(xml, "name").orElse(""), attribute(xml, "interval"), attribute(xml, "timeout"),
                     attribute(xml, "role"), attribute(xml, "depth").filter(monitorDepth -> !monitorDepth.equals("0"))));
             case "version" -> isInVersion = true;

@@ -122,7 +122,7 @@ public final class Facts {
         totem = new Lazy<>(() -> Totem.of(topology, software));
         colocations = new Lazy<>(() -> Colocations.of(topology, resources()));
         startOrder = new Lazy<>(() -> StartOrder.of(topology, resources(), locations()));
-        probes = new Lazy<>(() -> Probes.of(resources(), nodes(), locations()));
+        probes = new Lazy<>(() -> Probes.of(topology, resources(), nodes(), locations()));
         actions = new Lazy<>(() -> new Actions(topology.cluster().operationDefaults()));
         platform = new Lazy<>(() -> Platform.of(topology, agents));
     }
@@ -228,6 +228,11 @@ public final class Facts {
     /// See [Topology#isRemoteConnection].
     public boolean isRemoteConnection(Primitive primitive) {
         return topology.isRemoteConnection(primitive);
+    }
+
+    /// Whether a primitive is a fence device or provides a node.
+    public boolean runsOnClusterNodesOnly(Primitive primitive) {
+        return !topology.isService(primitive);
     }
 
     /// The primitives whose agents have a trait, in document order.

@@ -21,6 +21,7 @@ import org.quorate.app.view.goals.ClusterGoal;
 import org.quorate.lesson.LessonFolder;
 import org.quorate.lesson.Lessons;
 import org.quorate.model.ElementId;
+import org.quorate.model.Topology;
 import org.quorate.rules.RulePage;
 
 /// Supplies what "Find or run" offers. Its three keys open the same search, and differ only in what comes first.
@@ -84,9 +85,11 @@ record SearchTargets(WindowParts parts, Consumer<LessonFolder> openLesson) {
     /// Opens the field of a selected object if one has it, and otherwise of the first object that has it.
     private Optional<Entry> field(InspectorField field) {
         Workspace work = parts.work();
+        Topology topology = work.session().design().topology();
         return field.owner()
-                .map(owner -> Stream.concat(work.selection().elements().stream(), work.session().design().topology().elements().stream())
-                        .filter(owner).findFirst().map(element -> field(field, " of " + element.name(), List.of(element.id()))))
+                .map(owner -> Stream.concat(work.selection().elements().stream(), topology.elements().stream())
+                        .filter(element -> owner.test(element, topology)).findFirst()
+                        .map(element -> field(field, " of " + element.name(), List.of(element.id()))))
                 .orElseGet(() -> Optional.of(field(field, "", List.of())));
     }
 

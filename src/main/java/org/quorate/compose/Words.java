@@ -17,7 +17,7 @@ public final class Words {
         return switch (element) {
             case VirtualMachine vm when draft.role(vm) != MachineRole.OUTSIDE -> aRole(draft.role(vm));
             case SharedStorage _ -> Term.STORAGE.one();
-            default -> Term.of(element).withArticle();
+            default -> Term.of(element, draft.topology()).withArticle();
         };
     }
 

@@ -7,7 +7,6 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.quorate.analysis.failover.Drift;
 import org.quorate.analysis.nodes.MachineRole;
 import org.quorate.analysis.nodes.Node;
 import org.quorate.drawing.link.CableLinks;
@@ -96,7 +95,7 @@ public record Legend(String title, String remark, List<Entry> entries) {
             case OPEN_PORT -> hasPort(scene, lead -> lead.to().isEmpty());
             case UPLINK -> topology.all(Switch.class).anyMatch(device -> !device.uplinks().isEmpty());
             case BETWEEN_SITES -> hasLineBetweenSites(topology);
-            case SERVICE, SERVICE_KIND -> topology.all(Primitive.class).anyMatch(Drift::isService);
+            case SERVICE, SERVICE_KIND -> topology.all(Primitive.class).anyMatch(topology::isService);
             case PROMOTED -> scene.arrangement().boxes().stream().anyMatch(placed -> scene.arrangement().isPromoted(placed.id()));
             case SHIELD, SHIELD_GAP -> scene.facts().nodes().all().stream().anyMatch(node -> node.kind() != Node.Kind.GUEST);
             case FEED -> topology.all(PowerFeed.class).findAny().isPresent();

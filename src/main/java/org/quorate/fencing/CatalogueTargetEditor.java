@@ -19,7 +19,7 @@ public final class CatalogueTargetEditor implements FenceTargetEditor {
     @Override
     public Primitive renamed(Topology topology, Primitive resource, String old, String name) {
         AgentDescription description = AgentDescriptions.of(topology).describe(resource.agent());
-        if (resource.agent().isFenceAgent()) {
+        if (topology.isFenceDevice(resource)) {
             return FenceTargets.of(resource, description).rename(old, name);
         }
         // An entry is NODE or NODE:VALUE, and the first can follow a scheme such as gcomm://.

@@ -6,6 +6,7 @@ import org.quorate.agents.AgentCatalogue;
 import org.quorate.agents.AgentDescriptions;
 import org.quorate.agents.AgentMetadata;
 import org.quorate.agents.Verb;
+import org.quorate.model.AgentKind;
 import org.quorate.model.Elements;
 import org.quorate.model.Nv;
 import org.quorate.model.NvSet;
@@ -64,7 +65,7 @@ public final class ParameterSpelling {
     }
 
     private static boolean acceptsHyphens(Primitive device, String name) {
-        if (!device.agent().isFenceAgent() || !device.agent().type().startsWith("fence_") || name.startsWith("pcmk_")) {
+        if (!AgentKind.FENCE.includes(device.agent()) || !device.agent().type().startsWith("fence_") || name.startsWith("pcmk_")) {
             return false;
         }
         Optional<AgentMetadata> metadata = AgentCatalogue.bundled().find(device.agent());

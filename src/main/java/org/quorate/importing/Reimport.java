@@ -31,6 +31,7 @@ import org.quorate.model.NaturalId;
 import org.quorate.model.NodeId;
 import org.quorate.model.Primitive;
 import org.quorate.model.QuorumDevice;
+import org.quorate.model.Resolution;
 import org.quorate.model.Resource;
 import org.quorate.model.Sbd;
 import org.quorate.model.Term;
@@ -107,7 +108,7 @@ final class Reimport {
     }
 
     /// Removes and returns the resource of the design that the files have under another name.
-    private static Optional<Resource> takeRenamed(List<Resource> candidates, ClusterElement fresh) {
+    private Optional<Resource> takeRenamed(List<Resource> candidates, ClusterElement fresh) {
         Optional<Resource> renamed = candidates.stream().filter(old -> isRenamed(old, fresh)).findFirst();
         renamed.ifPresent(candidates::remove);
         return renamed;
@@ -123,10 +124,11 @@ final class Reimport {
     }
 
     /// A rename in the design keeps the first name in the id. The provider of a node is also known by that node's name or address.
-    private static boolean isRenamed(Resource old, ClusterElement fresh) {
+    private boolean isRenamed(Resource old, ClusterElement fresh) {
         if (old instanceof Primitive earlier && fresh instanceof Primitive now) {
             boolean isSameGuest = now.guestNode().isPresent() && now.guestNode().equals(earlier.guestNode());
-            if (isSameGuest || (!socket(now).isEmpty() && socket(now).equals(socket(earlier)))) {
+            List<Object> socket = socket(imported.design().topology(), now);
+            if (isSameGuest || (!socket.isEmpty() && socket.equals(socket(existing.topology(), earlier)))) {
                 return true;
             }
         }
@@ -134,8 +136,9 @@ final class Reimport {
     }
 
     /// Empty unless the resource specifies the address of a remote or guest node.
-    private static List<Object> socket(Primitive resource) {
-        boolean isRemote = resource.agent().isRemoteAgent();
+    private static List<Object> socket(Topology topology, Primitive stored) {
+        Primitive resource = new Resolution(topology).of(stored);
+        boolean isRemote = topology.isRemoteConnection(resource);
         Optional<String> address = isRemote ? resource.parameter("server") : resource.meta("remote-addr");
         Optional<String> port = isRemote ? resource.parameter("port") : resource.meta("remote-port");
         return address.isEmpty() ? List.of() : List.of(isRemote, address, port);

@@ -21,6 +21,7 @@ import org.quorate.export.cib.CibExporter;
 import org.quorate.export.corosync.CorosyncExporter;
 import org.quorate.finding.LeftOut;
 import org.quorate.finding.UnusableFileException;
+import org.quorate.model.AgentKind;
 import org.quorate.model.AgentName;
 import org.quorate.model.Cluster;
 import org.quorate.model.ClusterNode;
@@ -123,7 +124,7 @@ record LabConfiguration(XmlElement cib, String corosync, Map<AgentName, AgentNam
     /// Returns a name that is safe as a file name. Services such as `systemd:nginx` become `ocf:systemd:nginx`.
     static AgentName standIn(AgentName agent) {
         String type = fileName(agent.type());
-        return agent.isFenceAgent() ? AgentName.stonith(type.startsWith("fence_") ? type : "fence_" + type)
+        return AgentKind.FENCE.includes(agent) ? AgentName.stonith(type.startsWith("fence_") ? type : "fence_" + type)
                 : AgentName.ocf(fileName(agent.provider().orElse(agent.standard())), type);
     }
 

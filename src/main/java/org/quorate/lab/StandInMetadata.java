@@ -11,6 +11,7 @@ import org.quorate.agents.AgentMetadata;
 import org.quorate.analysis.fencing.FenceAgent;
 import org.quorate.cib.XmlElement;
 import org.quorate.cib.XmlText;
+import org.quorate.model.AgentKind;
 import org.quorate.model.AgentName;
 
 /// Writes the metadata of a stand-in from the bundled catalogue, so that the real agent need not be installed.
@@ -23,7 +24,7 @@ final class StandInMetadata {
         Optional<AgentMetadata> known = catalogue.find(agent);
         Map<String, Boolean> unique = new LinkedHashMap<>();
         known.ifPresent(metadata -> metadata.parameters().forEach(each -> unique.put(each.name(), each.unique())));
-        boolean fences = agent.isFenceAgent();
+        boolean fences = AgentKind.FENCE.includes(agent);
         if (fences) {
             unique.put(LabConfiguration.DEVICE_PARAMETER, false);
         }

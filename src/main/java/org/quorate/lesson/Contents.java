@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.Set;
 import org.quorate.model.Cluster;
 import org.quorate.model.Design;
-import org.quorate.model.Element;
 import org.quorate.model.Intentions;
 import org.quorate.model.Note;
 import org.quorate.model.NvSet;
@@ -37,7 +36,7 @@ record Contents(Map<Thing, Object> things) {
     static Contents of(Design design) {
         Map<Thing, Object> things = new LinkedHashMap<>();
         design.topology().elements().stream().filter(element -> !(element instanceof Note))
-                .forEach(element -> things.put(new Thing(word(element), element.name()), element));
+                .forEach(element -> things.put(new Thing(Term.of(element, design.topology()).one(), element.name()), element));
         Cluster cluster = design.topology().cluster();
         options(things, "totem option", cluster.corosync().totem());
         options(things, "quorum option", cluster.corosync().quorum());
@@ -52,10 +51,6 @@ record Contents(Map<Thing, Object> things) {
         things.put(new Thing(INTENTION, "the goal for live migration"), intentions.liveMigration());
         things.put(new Thing(INTENTION, "the goal for site failover"), intentions.siteFailOver());
         return new Contents(things);
-    }
-
-    private static String word(Element element) {
-        return Term.of(element).one();
     }
 
     private static void options(Map<Thing, Object> into, String kind, Map<String, String> options) {

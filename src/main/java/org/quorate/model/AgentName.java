@@ -31,15 +31,6 @@ public record AgentName(String standard, Optional<String> provider, String type)
         };
     }
 
-    public boolean isFenceAgent() {
-        return standard.equals("stonith");
-    }
-
-    /// Whether it is `ocf:pacemaker:remote`.
-    public boolean isRemoteAgent() {
-        return standard.equals("ocf") && provider.equals(Optional.of("pacemaker")) && type.equals("remote");
-    }
-
     /// `ocf:heartbeat:IPaddr2`, `systemd:httpd`, `stonith:fence_ipmilan`
     @Override
     public String toString() {

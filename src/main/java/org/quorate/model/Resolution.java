@@ -100,8 +100,8 @@ public final class Resolution {
     }
 
     /// A fence device runs no machine.
-    private static ClusterElement withoutStrayMachine(ClusterElement element) {
-        return element instanceof Primitive device && device.machine().isPresent() && device.agent().isFenceAgent()
+    private ClusterElement withoutStrayMachine(ClusterElement element) {
+        return element instanceof Primitive device && device.machine().isPresent() && stored.isFenceDevice(device)
                 ? device.withMachine(Optional.empty())
                 : element;
     }

@@ -63,7 +63,17 @@ public enum Term {
         this.many = many;
     }
 
-    /// By what the element says itself. What a machine is in the cluster only its facts know.
+    /// Also tells fence devices, remote connections and services apart.
+    public static Term of(Element element, Topology topology) {
+        return switch (element) {
+            case Primitive primitive when topology.isFenceDevice(primitive) -> FENCE_DEVICE;
+            case Primitive primitive when topology.isRemoteConnection(primitive) -> CONNECTION;
+            case Primitive primitive when !topology.withInheritedAgent(primitive).agent().equals(AgentName.OF_TEMPLATE) -> SERVICE;
+            default -> of(element);
+        };
+    }
+
+    /// By the type of the element. What a machine is in the cluster only its facts know.
     public static Term of(Element element) {
         return switch (element) {
             case Site _ -> SITE;
@@ -79,8 +89,7 @@ public enum Term {
             case ClusterNode _ -> CLUSTER_NODE;
             case RemoteNodeEntry _ -> NODE_ENTRY;
             case QuorumDevice _ -> QUORUM_DEVICE;
-            case Primitive primitive -> primitive.agent().isFenceAgent()
-                    ? FENCE_DEVICE : primitive.agent().isRemoteAgent() ? CONNECTION : SERVICE;
+            case Primitive _ -> RESOURCE;
             case Group _ -> GROUP;
             case Clone _ -> CLONE;
             case Bundle _ -> BUNDLE;

@@ -76,12 +76,17 @@ public record Topology(Elements elements, Cluster cluster, Intentions intentions
 
     /// Whether a primitive has a fence agent, of its own or from its template.
     public boolean isFenceDevice(Primitive primitive) {
-        return withInheritedAgent(primitive).agent().isFenceAgent();
+        return AgentKind.FENCE.includes(withInheritedAgent(primitive).agent());
     }
 
     /// Whether a primitive is the connection to a remote node, by its own agent or that of its template.
     public boolean isRemoteConnection(Primitive primitive) {
-        return withInheritedAgent(primitive).agent().isRemoteAgent();
+        return AgentKind.REMOTE.includes(withInheritedAgent(primitive).agent());
+    }
+
+    /// Whether a primitive is neither a fence device nor the provider of a node. Pacemaker runs those only on cluster nodes.
+    public boolean isService(Primitive primitive) {
+        return !isFenceDevice(primitive) && !isRemoteConnection(primitive) && primitive.guestNode().isEmpty();
     }
 
     /// Returns a primitive with the agent of its template, if it has none of its own and this topology has the template.

@@ -71,7 +71,8 @@ final class FailureWords {
             case CONTROLLER -> noun(Term.CONTROLLER);
             case CABLE -> new Noun("cable", "cables between sites");
             case API -> noun(Term.CLOUD_API);
-            default -> noun(review.design().topology().find(part.element()).map(Term::of).orElse(Term.RESOURCE));
+            default -> noun(review.design().topology().find(part.element())
+                    .map(element -> Term.of(element, review.design().topology())).orElse(Term.RESOURCE));
         };
     }
 

@@ -15,7 +15,6 @@ import org.quorate.agents.RuntimeValues;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.effective.Observed;
 import org.quorate.analysis.effective.Origins;
-import org.quorate.analysis.failover.Drift;
 import org.quorate.analysis.nodes.Node;
 import org.quorate.diff.Comparison;
 import org.quorate.diff.KnownFacts;
@@ -277,7 +276,7 @@ public record Review(
 
     /// What the cluster runs for its users: no fence devices, and no connections to nodes.
     List<Primitive> services() {
-        return facts.topology().all(Primitive.class).filter(Drift::isService).toList();
+        return facts.topology().all(Primitive.class).filter(facts.topology()::isService).toList();
     }
 
     /// `arb in standby`: the nodes that the design itself keeps from work

@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.failover.Drift;
 import org.quorate.analysis.hardware.Part;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
@@ -108,7 +107,8 @@ final class WorstRisks {
 
     /// A disabled fence device or node affects other resources.
     private static boolean isDisabledService(Facts facts, Resource resource) {
-        return DisabledResources.of(facts).contains(resource) && facts.resources().primitives(resource).allMatch(Drift::isService);
+        return DisabledResources.of(facts).contains(resource)
+                && facts.resources().primitives(resource).allMatch(facts.topology()::isService);
     }
 
     /// Whether one of the findings already reports the cause of an outage.

@@ -65,7 +65,7 @@ public record SheetImport(Design before, Design design, List<FileProblem> proble
         Map<Term, Long> counts =
                 design.topology().elements().stream().filter(element -> !before.topology().elements().contains(element.id()))
                         .filter(element -> !(element instanceof RemoteNodeEntry))
-                        .collect(Collectors.groupingBy(element -> Term.of(element) == Term.CONNECTION ? Term.REMOTE_NODE : Term.of(element),
+                        .collect(Collectors.groupingBy(this::term,
                                 LinkedHashMap::new, Collectors.counting()));
         List<String> parts = new ArrayList<>();
         counts.forEach((term, count) -> parts.add(term.counted(count)));
@@ -103,5 +103,10 @@ public record SheetImport(Design before, Design design, List<FileProblem> proble
     public List<String> changedFencing() {
         return Stream.<Element>concat(before.topology().fenceDevices(), before.topology().all(FencingLevel.class))
                 .filter(old -> !design.topology().find(old.id()).equals(Optional.of(old))).map(Element::name).toList();
+    }
+
+    private Term term(Element element) {
+        Term term = Term.of(element, design.topology());
+        return term == Term.CONNECTION ? Term.REMOTE_NODE : term;
     }
 }

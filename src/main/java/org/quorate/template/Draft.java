@@ -88,7 +88,8 @@ final class Draft {
 
     /// Makes the fence devices so far give up after one attempt, so that the next fencing level starts sooner.
     void fenceWithoutRetries() {
-        elements.replaceAll(element -> element instanceof Primitive device && device.agent().isFenceAgent()
+        Topology topology = Topology.EMPTY.withElements(Elements.of(elements));
+        elements.replaceAll(element -> element instanceof Primitive device && topology.isFenceDevice(device)
                 ? withoutRetries(device) : element);
     }
 

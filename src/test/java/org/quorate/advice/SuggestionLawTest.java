@@ -27,6 +27,7 @@ import org.quorate.designfile.yaml.Comments;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
 import org.quorate.finding.UnusableFileException;
+import org.quorate.model.AgentKind;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
@@ -92,7 +93,7 @@ class SuggestionLawTest {
 
     private static boolean canBeMissing(Element element) {
         return element instanceof FencingLevel || element instanceof QuorumDevice || element instanceof Pdu || element instanceof Switch || element instanceof SiteLink
-                || element instanceof Primitive primitive && primitive.agent().isFenceAgent();
+                || element instanceof Primitive primitive && AgentKind.FENCE.includes(primitive.agent());
     }
 
     private static List<List<Event>> instants(Design design, Random random) {

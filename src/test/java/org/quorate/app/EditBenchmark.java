@@ -19,6 +19,7 @@ import org.quorate.app.shell.Painted;
 import org.quorate.compose.GoalEdits;
 import org.quorate.designfile.DesignText;
 import org.quorate.finding.UnusableFileException;
+import org.quorate.model.AgentKind;
 import org.quorate.model.Design;
 import org.quorate.model.FailureKind;
 import org.quorate.model.NvSet;
@@ -108,7 +109,7 @@ public final class EditBenchmark extends WindowBenchmark {
 
     private void edit() {
         Primitive guest = window.work().session().design().topology().all(Primitive.class)
-                .filter(each -> each.guestNode().isPresent() || each.agent().isRemoteAgent())
+                .filter(each -> each.guestNode().isPresent() || AgentKind.REMOTE.includes(each.agent()))
                 .skip(times.size() / 2).findFirst().orElseThrow();
         Optional<Value> role = times.size() % 2 == 0 ? Optional.of(Value.of("Stopped")) : Optional.empty();
         edits++;

@@ -37,6 +37,7 @@ import org.quorate.app.view.canvas.state.Handles;
 import org.quorate.app.view.canvas.state.LinkHandle;
 import org.quorate.app.view.canvas.state.LinkPick;
 import org.quorate.designfile.DesignSchema;
+import org.quorate.model.AgentKind;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
@@ -158,7 +159,7 @@ class EveryKeyInTheWindowTest {
     }
 
     private static boolean isFenceDevice(Element element) {
-        return element instanceof Primitive primitive && primitive.agent().isFenceAgent();
+        return element instanceof Primitive primitive && AgentKind.FENCE.includes(primitive.agent());
     }
 
     private static Design only(Design design, Predicate<Element> kept) {

@@ -62,6 +62,20 @@ class ReimportOfTypesTest {
     }
 
     @Test
+    void aRenamedConnectionIsKnownByTheAddressOfItsTemplate() throws Exception {
+        String cib = CIB.replace("<bundle ", """
+                <template id="remote" class="ocf" provider="pacemaker" type="remote"><instance_attributes id="address">
+                  <nvpair id="server" name="server" value="10.0.0.9"/></instance_attributes></template>
+                <primitive id="edge" template="remote"/><bundle\s""");
+        Design design = read(cib).design();
+
+        Design after = Importer.into(design, read(cib.replace("edge", "border"))).design();
+
+        assertThat(after.topology().named(Primitive.class, "border").map(Primitive::id))
+                .isEqualTo(design.topology().named(Primitive.class, "edge").map(Primitive::id));
+    }
+
+    @Test
     void everySecretHasAName() throws Exception {
         Imported imported = read(CIB);
         assertThat(imported.design().toString()).doesNotContain("hunter");

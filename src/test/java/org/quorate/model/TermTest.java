@@ -21,6 +21,7 @@ class TermTest {
     void tellsFenceDevicesAndConnectionsFromServices() {
         Topology topology =
                 Designs.cluster().nodes(1).resource("web").remote("r1").fence("fence1", "fence_ipmilan", "node1").design().topology();
-        assertThat(topology.all(Primitive.class).map(Term::of)).containsExactlyInAnyOrder(Term.SERVICE, Term.CONNECTION, Term.FENCE_DEVICE);
+        assertThat(topology.all(Primitive.class).map(each -> Term.of(each, topology)))
+                .containsExactlyInAnyOrder(Term.SERVICE, Term.CONNECTION, Term.FENCE_DEVICE);
     }
 }

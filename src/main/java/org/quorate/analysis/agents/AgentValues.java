@@ -5,11 +5,13 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentCatalogue;
 import org.quorate.agents.AgentDescriptions;
+import org.quorate.agents.AgentMetadata;
 import org.quorate.agents.AgentTrait;
 import org.quorate.agents.Parameter;
 import org.quorate.agents.ParameterType;
 import org.quorate.analysis.fencing.FenceValues;
 import org.quorate.analysis.resources.Resources;
+import org.quorate.model.AgentKind;
 import org.quorate.model.Nv;
 import org.quorate.model.Primitive;
 
@@ -40,19 +42,20 @@ public final class AgentValues {
             return setting.parameters().stream().flatMap(set -> set.pairs().stream()).map(Nv::name).distinct()
                     .filter(name -> !WIDER.contains(name))
                     .flatMap(name -> agent.parameters().stream().filter(each -> each.name().equals(name)).limit(1))
-                    .flatMap(parameter -> setting.value(parameter.name()).flatMap(value -> unfit(primitive, parameter, value))
+                    .flatMap(parameter -> setting.value(parameter.name()).flatMap(value -> unfit(primitive, agent, parameter, value))
                             .filter(_ -> !parameter.isSecret()).stream());
         });
     }
 
-    private static Optional<Unfit> unfit(Primitive primitive, Parameter parameter, String value) {
-        String type = primitive.agent().type();
+    private static Optional<Unfit> unfit(Primitive primitive, AgentMetadata agent, Parameter parameter, String value) {
+        String type = agent.name().type();
+        boolean isFenceAgent = AgentKind.FENCE.includes(agent.name());
         // agents in Python read words in any case
-        boolean isScript = !primitive.agent().isFenceAgent() && !type.startsWith("azure-") && !type.startsWith("gcp-");
+        boolean isScript = !isFenceAgent && !type.startsWith("azure-") && !type.startsWith("gcp-");
         Optional<String> expected = switch (parameter.type()) {
             case BOOLEAN ->
                     Optional.of("true or false").filter(_ -> !value.matches(FALSE) && !value.matches(isScript ? AgentSetting.TRUE : FLAG));
-            case INTEGER -> Optional.of("an integer").filter(_ -> !primitive.agent().isFenceAgent() && !value.matches("\\s*[+-]?\\d+\\s*")
+            case INTEGER -> Optional.of("an integer").filter(_ -> !isFenceAgent && !value.matches("\\s*[+-]?\\d+\\s*")
                     && !isPingTimeout(primitive, parameter, value));
             case SELECT -> Optional.of("one of " + String.join(", ", parameter.choices())).filter(_ -> !parameter.choices().isEmpty()
                     && parameter.choices().stream().noneMatch(value.strip()::equalsIgnoreCase) && !FenceValues.judges(parameter.name()));

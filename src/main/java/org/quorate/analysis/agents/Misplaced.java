@@ -69,17 +69,18 @@ public record Misplaced(Optional<Resource> owner, String option, String stands, 
         Stream<String> asParameters = only(resource.instanceAttributes(), meta)
                 .filter(option -> isMeta(option) || resource instanceof Clone && OF_CLONES.containsKey(modern(option)))
                 .filter(option -> !readsParametersAsMeta(facts)
-                        && facts.resources().primitives(resource).noneMatch(primitive -> mayRead(primitive, option)));
+                        && facts.resources().primitives(resource).noneMatch(primitive -> mayRead(facts, primitive, option)));
         Stream<String> asMeta = only(meta, resource.instanceAttributes()).filter(option -> !isAnyMeta(option)).filter(option -> facts
-                .resources().primitives(resource).anyMatch(each -> reads(each, option) && !NvSet.names(each.instanceAttributes(), option)));
+                .resources().primitives(resource)
+                .anyMatch(each -> reads(facts, each, option) && !NvSet.names(each.instanceAttributes(), option)));
         return Stream.of(ofClone,
                 asParameters.distinct().map(option -> new Misplaced(owner, option, "the parameters of " + name, "its meta attributes",
                         true)),
                 all(owner, asMeta, META + name, "the agent's parameters"),
-                resource instanceof Primitive primitive ? operations(primitive) : Stream.<Misplaced>empty()).flatMap(each -> each);
+                resource instanceof Primitive primitive ? operations(facts, primitive) : Stream.<Misplaced>empty()).flatMap(each -> each);
     }
 
-    private static Stream<Misplaced> operations(Primitive primitive) {
+    private static Stream<Misplaced> operations(Facts facts, Primitive primitive) {
         Optional<Resource> owner = Optional.of(primitive);
         Set<String> said = new LinkedHashSet<>();
         for (Operation operation : primitive.operations()) {
@@ -92,7 +93,7 @@ public record Misplaced(Optional<Resource> owner, String option, String stands, 
                 all(owner, said.stream().filter(option -> isMeta(option) && !NvSet.names(primitive.metaAttributes(), option)),
                         "an operation of " + primitive.name(), "the resource's meta attributes"),
                 all(owner, names(primitive.metaAttributes()).filter(option -> OF_OPERATIONS.contains(option) && !said.contains(option)
-                        && !reads(primitive, option)), META + primitive.name(), "an operation"));
+                        && !reads(facts, primitive, option)), META + primitive.name(), "an operation"));
     }
 
     /// Whether a clone does otherwise than something in it says.
@@ -127,15 +128,15 @@ public record Misplaced(Optional<Resource> owner, String option, String stands, 
                 OptionCatalogue.FENCE_META).anyMatch(catalogue -> catalogue.find(option).isPresent());
     }
 
-    private static boolean reads(Primitive primitive, String option) {
-        return primitive.agent().isFenceAgent() && OptionCatalogue.FENCE_DEVICE.find(option).isPresent() || AgentCatalogue.bundled()
+    private static boolean reads(Facts facts, Primitive primitive, String option) {
+        return facts.isFenceDevice(primitive) && OptionCatalogue.FENCE_DEVICE.find(option).isPresent() || AgentCatalogue.bundled()
                 .find(primitive.agent()).stream().flatMap(agent -> agent.parameters().stream())
                 .anyMatch(each -> each.name().equals(option));
     }
 
     /// An unknown agent may have any parameter that a variable of the shell can be named after.
-    private static boolean mayRead(Primitive primitive, String option) {
-        return reads(primitive, option) || !option.contains("-") && AgentCatalogue.bundled().find(primitive.agent()).isEmpty();
+    private static boolean mayRead(Facts facts, Primitive primitive, String option) {
+        return reads(facts, primitive, option) || !option.contains("-") && AgentCatalogue.bundled().find(primitive.agent()).isEmpty();
     }
 
     private static Stream<String> names(List<NvSet> sets) {

@@ -96,7 +96,7 @@ public final class Capacity {
 
     /// The virtual machines that the cluster starts, in document order.
     public Stream<Primitive> vms() {
-        return resources.all().filter(Primitive.class::isInstance).map(Primitive.class::cast).filter(Capacity::isMachine);
+        return resources.all().filter(Primitive.class::isInstance).map(Primitive.class::cast).filter(this::isMachine);
     }
 
     /// What takes room on the cluster nodes: virtual machines, and services with a utilization that are not meant for guest or remote nodes. Those
@@ -106,8 +106,8 @@ public final class Capacity {
                 || byUtilization && !primitive.utilization().isEmpty() && resources.cloneOf(primitive.name()).isEmpty() && !isInside(primitive));
     }
 
-    private static boolean isMachine(Primitive primitive) {
-        return !primitive.agent().isRemoteAgent() && (primitive.guestNode().isPresent() || primitive.machine().isPresent());
+    private boolean isMachine(Primitive primitive) {
+        return !topology.isRemoteConnection(primitive) && (primitive.guestNode().isPresent() || primitive.machine().isPresent());
     }
 
     private boolean isInside(Primitive service) {

@@ -76,7 +76,7 @@ public final class Preferences {
 
     public NodeScores scores(Resource resource) {
         List<LocationConstraint> locations = constraints.on(List.of(resource));
-        boolean clusterNodesOnly = resources.primitives(resource).anyMatch(Preferences::runsOnClusterNodesOnly);
+        boolean clusterNodesOnly = !resources.primitives(resource).allMatch(topology::isService);
         if (locations.isEmpty()) {
             return clusterNodesOnly ? onClusterNodes : everywhere;
         }
@@ -106,14 +106,6 @@ public final class Preferences {
     /// Source: lib/pacemaker/pcmk_sched_allocate.c (`apply_exclusive_discovery`); crm_simulate 2.1.5
     private boolean isInPlainGroup(Resource resource) {
         return resource instanceof Primitive && resources.outermost(resource) instanceof Group;
-    }
-
-    /// Whether the scheduler keeps a resource off remote and guest nodes, whatever the constraints say: fence devices,
-    /// connections to remote nodes, the VMs of guest nodes.
-    ///
-    /// Source: lib/pacemaker/pcmk_sched_primitive.c (`rsc_avoids_remote_nodes`)
-    public static boolean runsOnClusterNodesOnly(Primitive primitive) {
-        return primitive.agent().isFenceAgent() || primitive.agent().isRemoteAgent() || primitive.guestNode().isPresent();
     }
 
     /// The constraints that give a resource, or its promoted role, at most this score on a node.

@@ -5,6 +5,7 @@ import org.quorate.analysis.nodes.Node;
 import org.quorate.analysis.nodes.Nodes;
 import org.quorate.analysis.resources.Resources;
 import org.quorate.model.Resource;
+import org.quorate.model.Topology;
 
 /// How many probes the first start of the whole cluster asks for: each resource on each node where it may be looked for.
 ///
@@ -16,12 +17,12 @@ import org.quorate.model.Resource;
 ///                   VMs of guest nodes nor connections nor fence devices
 public record Probes(long count, List<Resource> everywhere) {
 
-    public static Probes of(Resources resources, Nodes nodes, Locations locations) {
+    public static Probes of(Topology topology, Resources resources, Nodes nodes, Locations locations) {
         List<Resource> everywhere = resources.topLevel().filter(resource -> locations.isLookedForEverywhere(resource))
-                .filter(resource -> resources.primitives(resource).noneMatch(Preferences::runsOnClusterNodesOnly)).toList();
+                .filter(resource -> resources.primitives(resource).allMatch(topology::isService)).toList();
         long clusterNodes = nodes.of(Node.Kind.CLUSTER).count();
-        long count = resources.topLevel().flatMap(resources::primitives).filter(primitive -> !primitive.agent().isFenceAgent())
-                .mapToLong(primitive -> Preferences.runsOnClusterNodesOnly(primitive) ? clusterNodes
+        long count = resources.topLevel().flatMap(resources::primitives).filter(primitive -> !topology.isFenceDevice(primitive))
+                .mapToLong(primitive -> !topology.isService(primitive) ? clusterNodes
                         : locations.isLookedForEverywhere(primitive) ? nodes.all().size() : locations.allowed(primitive).size()).sum();
         return new Probes(count, everywhere);
     }

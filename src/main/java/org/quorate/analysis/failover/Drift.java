@@ -4,7 +4,6 @@ import java.util.List;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Bundle;
 import org.quorate.model.Clone;
-import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 
 /// The services that Pacemaker may stop and start elsewhere only to even out the load.
@@ -18,14 +17,10 @@ public final class Drift {
     /// Those that have a choice of nodes, and neither a preference nor a stickiness.
     public static List<Resource> loose(Facts facts) {
         return facts.resources().topLevel().filter(resource -> !(resource instanceof Clone || resource instanceof Bundle))
-                .filter(resource -> facts.resources().primitives(resource).allMatch(each -> isService(each) && facts.resources()
-                        .inherited(each, "resource-stickiness", facts.topology().cluster().resourceDefaults()).isEmpty()))
+                .filter(resource -> facts.resources().primitives(resource)
+                        .allMatch(each -> facts.topology().isService(each) && facts.resources()
+                                .inherited(each, "resource-stickiness", facts.topology().cluster().resourceDefaults()).isEmpty()))
                 .filter(resource -> facts.locations().allowed(resource).size() > 1 && facts.locations().preferred(resource).isEmpty())
                 .toList();
-    }
-
-    /// Whether the cluster runs it for its users: it is no fence device, and no connection to a node.
-    public static boolean isService(Primitive primitive) {
-        return !primitive.agent().isFenceAgent() && !primitive.agent().isRemoteAgent() && primitive.guestNode().isEmpty();
     }
 }

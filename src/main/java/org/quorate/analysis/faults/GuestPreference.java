@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.constraints.Preferences;
 import org.quorate.analysis.nodes.Node;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.Resource;
@@ -16,7 +15,7 @@ import org.quorate.model.Resource;
 public record GuestPreference(List<Node> preferred, List<Node> strays) {
 
     public static Optional<GuestPreference> of(Facts facts, Resource resource) {
-        if (facts.resources().primitives(resource).anyMatch(Preferences::runsOnClusterNodesOnly)) {
+        if (facts.resources().primitives(resource).anyMatch(facts::runsOnClusterNodesOnly)) {
             return Optional.empty();
         }
         List<Node> preferred = facts.locations().preferred(resource);

@@ -32,7 +32,8 @@ public final class NodeMachines {
 
     private List<String> addresses(Node node) {
         return node.isClusterNode() ? facts.topology().find(node.element(), ClusterNode.class).map(ClusterNode::addresses).orElse(List.of())
-                : facts.topology().find(node.element(), Primitive.class).flatMap(Remote::writtenAddressOf).stream().toList();
+                : facts.topology().find(node.element(), Primitive.class)
+                        .flatMap(resource -> Remote.writtenAddressOf(facts.topology(), resource)).stream().toList();
     }
 
     /// A host can forward a port to a VM, so only a machine of the same kind counts.

@@ -52,15 +52,15 @@ public final class Nodes {
             all.add(new Node(node.name(), Node.Kind.CLUSTER, node.id(), node.machine()));
             node.machine().ifPresent(machine -> roles.put(machine, MachineRole.MEMBER));
         });
-        topology.all(Primitive.class).forEach(primitive -> addNode(primitive, all, roles));
+        topology.all(Primitive.class).forEach(primitive -> addNode(topology, primitive, all, roles));
         Nodes nodes = new Nodes(sorted(all), roles);
         topology.all(ClusterNode.class).forEach(node -> nodes.describe(node.name(), node.attributes(), node.utilization()));
         topology.all(RemoteNodeEntry.class).forEach(entry -> nodes.describe(entry.name(), entry.attributes(), entry.utilization()));
         return nodes;
     }
 
-    private static void addNode(Primitive primitive, List<Node> all, Map<ElementId, MachineRole> roles) {
-        if (primitive.agent().isRemoteAgent()) {
+    private static void addNode(Topology topology, Primitive primitive, List<Node> all, Map<ElementId, MachineRole> roles) {
+        if (topology.isRemoteConnection(primitive)) {
             all.add(new Node(primitive.name(), Node.Kind.REMOTE, primitive.id(), primitive.machine()));
             primitive.machine().ifPresent(machine -> roles.putIfAbsent(machine, MachineRole.REMOTE));
             return;

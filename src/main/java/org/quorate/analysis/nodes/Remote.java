@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.model.Primitive;
+import org.quorate.model.Resolution;
 import org.quorate.model.Topology;
 
 /// How the cluster reaches a remote or guest node.
@@ -24,12 +25,16 @@ public record Remote(Node node, Primitive resource) {
 
     /// The address that the design writes down; empty: the node's name is the address.
     public Optional<String> writtenAddress() {
-        return writtenAddressOf(resource);
+        return writtenAddress(resource, node.kind() == Node.Kind.REMOTE);
     }
 
     /// The same for the connection of a remote node, or the VM of a guest node.
-    public static Optional<String> writtenAddressOf(Primitive resource) {
-        return resource.agent().isRemoteAgent() ? resource.parameter("server") : resource.meta("remote-addr");
+    public static Optional<String> writtenAddressOf(Topology topology, Primitive resource) {
+        return writtenAddress(new Resolution(topology).of(resource), topology.isRemoteConnection(resource));
+    }
+
+    private static Optional<String> writtenAddress(Primitive resource, boolean isConnection) {
+        return isConnection ? resource.parameter("server") : resource.meta("remote-addr");
     }
 
     public String port() {

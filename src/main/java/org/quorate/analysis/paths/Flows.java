@@ -12,7 +12,6 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.addresses.Addresses;
 import org.quorate.analysis.constraints.Colocations;
 import org.quorate.analysis.constraints.Locations;
-import org.quorate.analysis.constraints.Preferences;
 import org.quorate.analysis.fencing.FenceDevice;
 import org.quorate.analysis.hardware.Part;
 import org.quorate.analysis.nodes.Node;
@@ -127,7 +126,7 @@ public final class Flows {
         Resource outermost = facts.resources().outermost(resource);
         Locations locations = facts.locations();
         Colocations colocations = facts.colocations();
-        if (!Preferences.runsOnClusterNodesOnly(resource)) {
+        if (!facts.runsOnClusterNodesOnly(resource)) {
             return colocations.places(outermost, locations);
         }
         return clusterNodesByResource.computeIfAbsent(outermost.name(),

@@ -168,7 +168,7 @@ final class ResourceFlows {
     /// Clients reach a guest node like any other VM. Without ports, it is on the network of its address, or else at any port of its host.
     private List<Flow> clientsOfGuest(Primitive resource, Node guest, Endpoint host) {
         Optional<VirtualMachine> vm = facts.topology().find(guest.machine(), VirtualMachine.class).filter(each -> !each.ports().isEmpty());
-        Endpoint own = endpoints.at(endpoints.of(guest), Remote.writtenAddressOf(resource).orElse(guest.name()));
+        Endpoint own = endpoints.at(endpoints.of(guest), Remote.writtenAddressOf(facts.topology(), resource).orElse(guest.name()));
         boolean mayBeCut = !own.attachments().isEmpty() || facts.topology().all(Switch.class).findAny().isPresent();
         if (!mayBeCut || guestsBehindAddresses.get().contains(guest)) {
             return List.of();

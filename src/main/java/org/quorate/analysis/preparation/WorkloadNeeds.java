@@ -17,7 +17,6 @@ import org.quorate.agents.Traffic;
 import org.quorate.agents.Verb;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.addresses.Addresses;
-import org.quorate.analysis.constraints.Preferences;
 import org.quorate.analysis.fencing.FenceAgent;
 import org.quorate.analysis.fencing.FenceDevice;
 import org.quorate.analysis.firewall.ListeningPorts;
@@ -50,7 +49,7 @@ final class WorkloadNeeds {
             if (!members.isEmpty()) {
                 BitSet nodes = list.select(facts.isFenceDevice(members.getFirst()) ? facts.locations().allowedClusterNodes(outermost)
                         : facts.colocations().places(outermost, facts.locations()));
-                if (members.stream().anyMatch(Preferences::runsOnClusterNodesOnly)) {
+                if (members.stream().anyMatch(facts::runsOnClusterNodesOnly)) {
                     nodes.and(clusterNodes);
                 }
                 members.forEach(member -> places.put(member, nodes));

@@ -18,6 +18,7 @@ import org.quorate.analysis.expressions.RuleEvaluator;
 import org.quorate.analysis.expressions.RuleEvaluator.Result;
 import org.quorate.analysis.hardware.Platform;
 import org.quorate.analysis.values.Durations;
+import org.quorate.model.AgentKind;
 import org.quorate.model.AgentName;
 import org.quorate.model.CibBoolean;
 import org.quorate.model.Nv;
@@ -85,9 +86,8 @@ public final class Actions {
 
     /// Returns `block` or `ignore` if the monitor of a remote connection has that `on-fail`. Its failure then causes no fencing.
     /// With `ignore`, a lost node is still fenced later if it runs a monitored resource.
-    public Optional<String> ignoresLostConnection(Primitive primitive) {
-        return Stream.of(primitive).filter(resource -> resource.agent().isRemoteAgent()).flatMap(Actions::monitors).findFirst()
-                .flatMap(this::onFail)
+    public Optional<String> ignoresLostConnection(Primitive connection) {
+        return monitors(connection).findFirst().flatMap(this::onFail)
                 .map(value -> value.toLowerCase(Locale.ROOT)).filter(value -> value.equals("block") || value.equals("ignore"));
     }
 
@@ -133,7 +133,7 @@ public final class Actions {
     /// takes.
     public static Operation advisedMonitor(Primitive primitive) {
         Operation advised = AdvisedOperations.monitor(primitive.agent());
-        long ofCloud = primitive.agent().isFenceAgent() ? Platform.of(primitive).map(Platform::monitor).orElse(0L) : 0;
+        long ofCloud = AgentKind.FENCE.includes(primitive.agent()) ? Platform.of(primitive).map(Platform::monitor).orElse(0L) : 0;
         return Durations.millis(advised.options().getOrDefault(TIMEOUT, "0")).orElse(0L) >= ofCloud ? advised
                 : advised.withOption(TIMEOUT, Durations.seconds(ofCloud));
     }

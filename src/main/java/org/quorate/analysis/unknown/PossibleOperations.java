@@ -54,7 +54,7 @@ public final class PossibleOperations {
     /// pcs copies the actions for which the command has no operation of the same name.
     private static Primitive completed(Facts facts, Primitive primitive, boolean isLonger) {
         List<Operation> operations = new ArrayList<>(primitive.operations());
-        if (hasDefaultMonitor(primitive)) {
+        if (!facts.isFenceDevice(primitive) && hasDefaultMonitor(primitive)) {
             operations.removeIf(operation -> operation.name().equals(MONITOR));
         }
         Set<String> stated = operations.stream().map(Operation::name).collect(Collectors.toSet());
@@ -71,7 +71,7 @@ public final class PossibleOperations {
     private static boolean hasDefaultMonitor(Primitive primitive) {
         Operation usual = AdvisedOperations.monitor(primitive.agent());
         List<Operation> monitors = primitive.operations().stream().filter(operation -> operation.name().equals(MONITOR)).toList();
-        return !primitive.agent().isFenceAgent() && monitors.size() == 1 && monitors.getFirst().interval().equals(usual.interval())
+        return monitors.size() == 1 && monitors.getFirst().interval().equals(usual.interval())
                 && monitors.getFirst().options().equals(usual.options());
     }
 

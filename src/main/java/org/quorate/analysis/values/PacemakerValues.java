@@ -49,18 +49,18 @@ public final class PacemakerValues {
         values.look(List.of(), "the cluster", cluster.properties(), OptionCatalogue.CLUSTER_PROPERTIES::find);
         values.look(List.of(), "the resource defaults", cluster.resourceDefaults(), OptionCatalogue.PRIMITIVE_META::find);
         values.look(List.of(), "the operation defaults", cluster.operationDefaults(), OptionCatalogue.OPERATION::find);
-        topology.all(Resource.class).forEach(values::look);
+        topology.all(Resource.class).forEach(resource -> values.look(topology, resource));
         topology.all(Template.class).forEach(template -> template.operationSet().list().forEach(each -> values.look(template, each)));
         values.unread.addAll(ConstraintWords.unread(topology));
         return List.copyOf(values.unread);
     }
 
-    private void look(Resource resource) {
+    private void look(Topology topology, Resource resource) {
         OptionCatalogue meta = OptionCatalogue.metaOf(resource);
         List<ElementId> subject = List.of(resource.id());
         look(subject, resource.name(), resource.metaAttributes(), meta::find);
         if (resource instanceof Primitive primitive) {
-            if (primitive.agent().isFenceAgent()) {
+            if (topology.isFenceDevice(primitive)) {
                 look(subject, primitive.name(), primitive.instanceAttributes(), OptionCatalogue.FENCE_DEVICE::find);
                 if (hasDelayPerNode(primitive) && !isPerNodeRead) {
                     add(subject, primitive.name(), "pcmk_delay_base", primitive.parameter("pcmk_delay_base").orElseThrow(),

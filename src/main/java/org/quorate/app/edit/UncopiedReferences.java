@@ -80,7 +80,7 @@ final class UncopiedReferences {
         Stream<String> lines = design.topology().elements().stream().filter(element -> !copied.contains(element.id()))
                 .filter(element -> drawnInside.contains(element.id()) || referring.contains(element.id())
                         || isPluggedInto(element, elements))
-                .map(element -> "%s%s, id %s: %s".formatted(START, Term.of(element).one(), element.id().value(),
+                .map(element -> "%s%s, id %s: %s".formatted(START, Term.of(element, design.topology()).one(), element.id().value(),
                         element.name().replaceAll("[\\p{C}\\p{Z}]", " ")));
         Stream<String> wholes =
                 WHOLES.stream().filter(whole -> whole.has().test(design) && whole.concerns().test(design, clip.topology()))
@@ -137,7 +137,9 @@ final class UncopiedReferences {
         LINE.matcher(pasted).results().filter(line -> !present.contains(line.group(2)))
                 .forEach(line -> Stream.of(Term.values()).filter(term -> term.one().equals(line.group(1))).findFirst()
                         .ifPresent(term -> missing.computeIfAbsent(term, _ -> new ArrayList<>()).add(line.group(3))));
-        leftOut.forEach(element -> missing.computeIfAbsent(Term.of(element), _ -> new ArrayList<>()).add(element.name()));
+        for (Element element : leftOut) {
+            missing.computeIfAbsent(Term.of(element, into.topology()), _ -> new ArrayList<>()).add(element.name());
+        }
         List<String> parts = new ArrayList<>();
         missing.forEach((term, names) -> parts.add(names.size() > NAMED ? term.counted(names.size())
                 : (names.size() == 1 ? term.one() : term.many()) + " " + Names.listed(names)));

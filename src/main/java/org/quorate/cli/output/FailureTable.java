@@ -70,7 +70,8 @@ record FailureTable(Facts facts, EventWords words, Set<String> services, TextOut
     }
 
     private Pattern pattern(Failure failure) {
-        return new Pattern(facts.topology().find(failure.failed().getFirst().element()).map(Term::of), failure.quorate(),
+        Optional<Term> term = facts.topology().find(failure.failed().getFirst().element()).map(each -> Term.of(each, facts.topology()));
+        return new Pattern(term, failure.quorate(),
                 failure.unfenceable().size(), failure.down().size());
     }
 

@@ -40,14 +40,14 @@ public final class NodeAddresses {
 
     /// Returns the resource with the new address of its port, or the machine with the new address of its connection.
     private static Optional<Element> followConnection(Primitive old, Topology before, Topology after) {
-        Optional<String> address = Remote.writtenAddressOf(before.withInheritedAgent(old));
+        Optional<String> address = Remote.writtenAddressOf(before, old);
         Optional<Primitive> resource = after.find(old.id(), Primitive.class).filter(now -> now.machine().equals(old.machine()));
         Optional<Machine> machine = after.find(old.machine(), Machine.class);
         if (address.isEmpty() || resource.isEmpty() || machine.isEmpty()) {
             return Optional.empty();
         }
         List<Port> oldPorts = before.find(old.machine(), Machine.class).map(Machine::ports).orElse(List.of());
-        Optional<String> written = Remote.writtenAddressOf(before.withInheritedAgent(resource.get()));
+        Optional<String> written = Remote.writtenAddressOf(before, resource.get());
         if (written.equals(address)) {
             String followed = followed(address.get(), oldPorts, machine.get().ports());
             return followed.equals(address.get())

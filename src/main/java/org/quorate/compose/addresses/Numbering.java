@@ -99,7 +99,7 @@ public final class Numbering {
     }
 
     private Optional<String> writtenAddress(Primitive connection) {
-        return Remote.writtenAddressOf(draft.topology().withInheritedAgent(connection));
+        return Remote.writtenAddressOf(draft.topology(), connection);
     }
 
     private void addConnections(String title, List<Primitive> resources, int number) {

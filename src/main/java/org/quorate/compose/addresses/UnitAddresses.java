@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.fencing.FenceDevice;
+import org.quorate.model.AgentKind;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
@@ -75,7 +76,7 @@ public final class UnitAddresses {
 
     /// Whether a device may have its address from a template or by a reference.
     private static boolean borrows(Topology topology) {
-        return topology.all(Template.class).anyMatch(template -> template.agent().isFenceAgent())
+        return topology.all(Template.class).anyMatch(template -> AgentKind.FENCE.includes(template.agent()))
                 || topology.fenceDevices().flatMap(device -> device.instanceAttributes().stream()).anyMatch(
                         set -> set.reference().isPresent() || set.pairs().stream().anyMatch(pair -> pair.value() instanceof Value.Shared));
     }

@@ -193,7 +193,7 @@ public final class Copying {
     public static List<Element> leftOut(Design design, Design clip) {
         return clip.topology().elements().stream().filter(element -> element instanceof FencingLevel
                 || element instanceof Primitive device && clip.topology().isFenceDevice(device)
-                && !isWatchdog(clip.topology().withInheritedAgent(device))
+                && !isWatchdog(clip.topology(), device)
                 || element instanceof QuorumDevice && !design.topology().elements().contains(element.id()))
                 .filter(element -> isSpare(element, design, clip)).toList();
     }
@@ -235,7 +235,7 @@ public final class Copying {
     private static boolean isSpare(Element element, Design design, Design clip) {
         return switch (element) {
             case QuorumDevice _ -> design.topology().quorumDevice().isPresent();
-            case Primitive device when isWatchdog(clip.topology().withInheritedAgent(device)) -> watchdogs(design).findAny().isPresent();
+            case Primitive device when isWatchdog(clip.topology(), device) -> watchdogs(design).findAny().isPresent();
             case Primitive device when clip.topology().isFenceDevice(device) -> wouldFenceOriginal(device, design, clip);
             case FencingLevel level when clip.topology().fenceDevices()
                     .anyMatch(device -> level.devices().contains(device.name()) && wouldFenceOriginal(device, design, clip)) -> true;
@@ -257,7 +257,7 @@ public final class Copying {
     /// Whether the device of a copied node would keep the port, key or address of the original. The copy of a BMC or PDU device loses its
     /// address instead, provided that a finding then asks for it.
     private static boolean wouldFenceOriginal(Primitive device, Design design, Design clip) {
-        if (isWatchdog(device) || !design.topology().elements().contains(device.id())) {
+        if (isWatchdog(design.topology(), device) || !design.topology().elements().contains(device.id())) {
             return false;
         }
         FenceAgent agent = FenceAgent.of(device.agent().type());
@@ -287,12 +287,12 @@ public final class Copying {
         Topology stored = design.topology();
         // The facts take long for a large design, and are needed only for inherited values.
         Topology effective = stored.fenceDevices().anyMatch(device -> device.template().isPresent()) ? Facts.of(stored).topology() : stored;
-        return effective.fenceDevices().filter(Copying::isWatchdog)
+        return effective.fenceDevices().filter(device -> isWatchdog(effective, device))
                 .map(device -> FenceTargets.of(device).storedAs(stored.find(device.id(), Primitive.class).orElseThrow()));
     }
 
-    private static boolean isWatchdog(Primitive device) {
-        return device.agent().isFenceAgent() && FenceAgent.of(device.agent().type()) == FenceAgent.WATCHDOG;
+    private static boolean isWatchdog(Topology topology, Primitive device) {
+        return topology.isFenceDevice(device) && FenceAgent.of(topology.withInheritedAgent(device).agent().type()) == FenceAgent.WATCHDOG;
     }
 
     /// @param isOneSite a single site gets no position, so that the layout puts it beside the others

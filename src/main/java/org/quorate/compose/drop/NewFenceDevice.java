@@ -17,7 +17,7 @@ import org.quorate.fencing.DeviceLogin;
 import org.quorate.fencing.FenceDevices;
 import org.quorate.fencing.FenceTargets;
 import org.quorate.fencing.Outlets;
-import org.quorate.model.AgentName;
+import org.quorate.model.AgentKind;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
@@ -86,7 +86,7 @@ final class NewFenceDevice {
         String name = fresh.wanted(FenceDevices.nameFor(node.name()));
         ElementId id = fresh.id(Primitive.class, name);
         return new Verdict.Offers(AgentCatalogue.bundled().entries().stream().map(AgentCatalogue.Entry::name)
-                .filter(AgentName::isFenceAgent)
+                .filter(AgentKind.FENCE::includes)
                 .map(agent -> mapping(FenceDevices.create(id, name, agent.type(), Optional.empty(), Optional.empty()), node, vm))
                 .filter(device -> Platform.of(device).isPresent())
                 .sorted(Comparator.comparing((Primitive device) -> !Platform.of(device).equals(draft.facts().platform()))

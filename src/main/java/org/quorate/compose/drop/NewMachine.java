@@ -139,7 +139,7 @@ public final class NewMachine {
 
     /// A host that has ports also needs one in the network of its connection address.
     private Host withConnectionPort(Host host, Primitive connection) {
-        Optional<String> address = Remote.writtenAddressOf(draft.topology().withInheritedAgent(connection));
+        Optional<String> address = Remote.writtenAddressOf(draft.topology(), connection);
         Optional<ElementId> network = address.flatMap(Endpoints.of(draft.facts())::network);
         if (network.isEmpty() || host.ports().isEmpty()) {
             return host;

@@ -5,7 +5,6 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.constraints.Preferences;
 import org.quorate.analysis.fencing.FenceAgent;
 import org.quorate.analysis.fencing.FenceDevice;
 import org.quorate.analysis.nodes.Node;
@@ -47,7 +46,7 @@ final class NewNodeSetting {
         }
         Optional<Resource> resource = placed.or(() -> draft.facts().resources().topLevel().flatMap(each -> draft.placedWith(each).stream())
                 .filter(each -> target.map(Node::isClusterNode).orElse(true)
-                        || draft.facts().resources().primitives(each).noneMatch(Preferences::runsOnClusterNodesOnly))
+                        || draft.facts().resources().primitives(each).noneMatch(draft.facts()::runsOnClusterNodesOnly))
                 .findFirst());
         List<Node> nodes = placed.isEmpty() && target.isPresent() ? List.of(target.get()) : draft.facts().nodes().all();
         if (resource.isEmpty() || nodes.isEmpty()) {

@@ -12,6 +12,7 @@ import org.quorate.analysis.hardware.Platform;
 import org.quorate.analysis.nodes.Node;
 import org.quorate.fencing.DeviceParameters;
 import org.quorate.fencing.FenceDevices;
+import org.quorate.model.AgentKind;
 import org.quorate.model.AgentName;
 import org.quorate.model.Host;
 import org.quorate.model.Topology;
@@ -76,7 +77,7 @@ public enum FencingMethod {
     /// The agents of this method whose parameters are known.
     public List<String> agents() {
         return AgentCatalogue.bundled().entries().stream().map(AgentCatalogue.Entry::name)
-                .filter(name -> name.isFenceAgent() && of(AgentDescriptions.bundled().describe(name).byDefault()) == this)
+                .filter(name -> AgentKind.FENCE.includes(name) && of(AgentDescriptions.bundled().describe(name).byDefault()) == this)
                 .filter(this::hasUsualParameters).map(AgentName::type).toList();
     }
 

@@ -179,7 +179,8 @@ final class BrokenReferences {
     }
 
     private String in(Optional<ElementId> owner) {
-        return owner.flatMap(before.asWritten()::find).map(object -> " in %s %s".formatted(Term.of(object).one(), object.name()))
+        return owner.flatMap(before.asWritten()::find)
+                .map(object -> " in %s %s".formatted(Term.of(object, before.asWritten()).one(), object.name()))
                 .orElse(" in the cluster's properties or defaults");
     }
 }

@@ -13,6 +13,7 @@ import org.quorate.agents.AgentCatalogue;
 import org.quorate.agents.AgentMetadata;
 import org.quorate.fencing.DeviceParameters;
 import org.quorate.fencing.FenceTargets;
+import org.quorate.model.AgentKind;
 import org.quorate.model.AgentName;
 import org.quorate.model.Design;
 import org.quorate.model.Nv;
@@ -43,7 +44,7 @@ public final class AgentChange {
         for (String name : obsolete(primitive, agent)) {
             changed = changed.withInstanceAttributes(NvSet.with(changed.instanceAttributes(), name, Optional.empty()));
         }
-        if (primitive.agent().isFenceAgent() && changed.agent().isFenceAgent()) {
+        if (AgentKind.FENCE.includes(primitive.agent()) && AgentKind.FENCE.includes(changed.agent())) {
             changed = DeviceParameters.withProtocol(withTargetsOf(primitive, changed));
         }
         boolean untouched = primitive.operationSet().equals(Operations.of(AdvisedOperations.of(primitive.agent())));

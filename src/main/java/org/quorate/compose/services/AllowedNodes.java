@@ -8,7 +8,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.constraints.Preferences;
 import org.quorate.analysis.nodes.Node;
 import org.quorate.compose.Draft;
 import org.quorate.compose.Fresh;
@@ -66,7 +65,7 @@ public final class AllowedNodes extends ConstraintList<LocationConstraint> {
     @Override
     List<String> peers() {
         boolean clusterNodesOnly = selection.placed().stream().flatMap(selection.facts().resources()::primitives)
-                .anyMatch(Preferences::runsOnClusterNodesOnly);
+                .anyMatch(selection.facts()::runsOnClusterNodesOnly);
         return selection.facts().nodes().all().stream().filter(node -> node.isClusterNode() || !clusterNodesOnly).map(Node::name).distinct()
                 .toList();
     }

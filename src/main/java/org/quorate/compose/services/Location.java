@@ -5,7 +5,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.quorate.analysis.constraints.Preferences;
 import org.quorate.analysis.nodes.Node;
 import org.quorate.analysis.resources.Resources;
 import org.quorate.compose.Draft;
@@ -107,7 +106,7 @@ public final class Location {
     private boolean mayStray() {
         Optional<Resource> present = draft.facts().resources().find(resource);
         boolean settled = present.filter(each -> each instanceof Clone || draft.facts().resources().primitives(each)
-                .anyMatch(primitive -> Preferences.runsOnClusterNodesOnly(primitive) || primitive.machine().isPresent())).isPresent();
+                .anyMatch(primitive -> draft.facts().runsOnClusterNodesOnly(primitive) || primitive.machine().isPresent())).isPresent();
         boolean ruled = present.stream().flatMap(each -> draft.facts().locations().of(each).stream())
                 .anyMatch(location -> location.place() instanceof ByRules);
         boolean wanted = stated().stream().skip(1).filter(location -> location.discovery().isEmpty())

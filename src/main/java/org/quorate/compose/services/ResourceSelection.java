@@ -8,7 +8,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.constraints.Preferences;
 import org.quorate.analysis.resources.Resources;
 import org.quorate.compose.Draft;
 import org.quorate.model.Bundle;
@@ -92,15 +91,15 @@ public final class ResourceSelection {
     /// The other top-level resources: services first, fence devices last.
     List<String> otherResources() {
         return facts().resources().topLevel().filter(resource -> !parts.contains(resource.name()))
-                .sorted(Comparator.comparingInt(ResourceSelection::rarity)).map(Resource::name).toList();
+                .sorted(Comparator.comparingInt(this::rarity)).map(Resource::name).toList();
     }
 
-    private static int rarity(Resource resource) {
+    private int rarity(Resource resource) {
         if (!(resource instanceof Primitive primitive)) {
             return 0;
         }
-        return primitive.agent().isFenceAgent()
-                ? 2 : Preferences.runsOnClusterNodesOnly(primitive) || primitive.machine().isPresent() ? 1 : 0;
+        return facts().isFenceDevice(primitive)
+                ? 2 : facts().runsOnClusterNodesOnly(primitive) || primitive.machine().isPresent() ? 1 : 0;
     }
 
     /// Whether a resource is a promotable clone or bundle, or is in one.

@@ -6,7 +6,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import org.quorate.analysis.constraints.Preferences;
 import org.quorate.analysis.resources.Actions;
 import org.quorate.analysis.resources.Resources;
 import org.quorate.model.Bundle;
@@ -42,7 +41,7 @@ public final class TypeChoice {
         return selection.selected().stream().allMatch(each -> resources.groupOf(each.name()).isEmpty())
                 && selection.placed().stream().allMatch(each -> each instanceof Clone clone ? resources.exists(clone.child())
                         : !(each instanceof Bundle) && resources.primitives(each)
-                                .noneMatch(primitive -> primitive.machine().isPresent() || Preferences.runsOnClusterNodesOnly(primitive)));
+                                .noneMatch(part -> part.machine().isPresent() || selection.facts().runsOnClusterNodesOnly(part)));
     }
 
     /// The group or bundle that all selected resources are in.

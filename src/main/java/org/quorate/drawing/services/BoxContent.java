@@ -57,7 +57,7 @@ record BoxContent(String name, Icon icon, String subtitle, Optional<Group> group
 
     private static String subtitle(Resource resource, Facts facts) {
         List<Primitive> primitives = facts.resources().primitives(resource).toList();
-        String inside = primitives.size() == 1 ? agent(primitives.getFirst())
+        String inside = primitives.size() == 1 ? agent(primitives.getFirst(), facts)
                 : String.join(", ", primitives.stream().map(Primitive::name).toList());
         return switch (resource) {
             case Primitive _ -> inside;
@@ -72,9 +72,9 @@ record BoxContent(String name, Icon icon, String subtitle, Optional<Group> group
     }
 
     /// The name of a system service usually repeats that of its resource, so its standard says more.
-    private static String agent(Primitive primitive) {
+    private static String agent(Primitive primitive, Facts facts) {
         AgentName agent = primitive.agent();
-        return agent.provider().isPresent() || primitive.agent().isFenceAgent() ? agent.type() : agent.standard();
+        return agent.provider().isPresent() || facts.isFenceDevice(primitive) ? agent.type() : agent.standard();
     }
 
     List<String> members() {

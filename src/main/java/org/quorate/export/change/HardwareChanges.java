@@ -36,6 +36,7 @@ import org.quorate.model.PowerSupply;
 import org.quorate.model.Primitive;
 import org.quorate.model.QuorumDevice;
 import org.quorate.model.RemoteNodeEntry;
+import org.quorate.model.Resolution;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.SharedStorage.Lun;
 import org.quorate.model.Switch;
@@ -255,8 +256,8 @@ public final class HardwareChanges {
     /// A node that offers more memory may need more.
     private void compareUtilization() {
         for (Element now : after.elements()) {
-            int memory = offeredMemory(now);
-            int earlier = memory == 0 ? 0 : before.named(now.getClass(), now.name()).map(HardwareChanges::offeredMemory).orElse(0);
+            int memory = offeredMemory(after, now);
+            int earlier = memory == 0 ? 0 : before.named(now.getClass(), now.name()).map(old -> offeredMemory(before, old)).orElse(0);
             if (earlier > 0 && memory > earlier) {
                 changes.add(new Unconfirmed(new Resized(now, true, memory - earlier)));
             }
@@ -264,11 +265,11 @@ public final class HardwareChanges {
     }
 
     /// Returns the MiB in the utilization of a node, or else 0.
-    public static int offeredMemory(Element element) {
+    public static int offeredMemory(Topology topology, Element element) {
         List<NvSet> utilization = switch (element) {
-            case ClusterNode node -> node.utilization();
-            case RemoteNodeEntry node -> node.utilization();
-            case Primitive connection when connection.agent().isRemoteAgent() -> connection.utilization();
+            case ClusterNode node -> new Resolution(topology).of(node).utilization();
+            case RemoteNodeEntry node -> new Resolution(topology).of(node).utilization();
+            case Primitive connection when topology.isRemoteConnection(connection) -> new Resolution(topology).of(connection).utilization();
             default -> List.of();
         };
         return Capacity.amounts(utilization).entrySet().stream().filter(each -> MissingCapacity.isInMebibytes(each.getKey(), each

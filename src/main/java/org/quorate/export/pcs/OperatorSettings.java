@@ -16,6 +16,7 @@ import org.quorate.analysis.effective.Observed;
 import org.quorate.analysis.resources.Resources;
 import org.quorate.analysis.values.Durations;
 import org.quorate.export.pcs.SettingOwner.Kind;
+import org.quorate.export.pcs.command.PcsKind;
 import org.quorate.export.pcs.command.ShellQuoting;
 import org.quorate.model.CibBoolean;
 import org.quorate.model.CibRule;
@@ -222,7 +223,7 @@ public final class OperatorSettings {
 
     private boolean isFenceDevice(SettingOwner owner) {
         return owner.kind() == Kind.RESOURCE
-                && earlier.named(Primitive.class, owner.name()).filter(resource -> resource.agent().isFenceAgent()).isPresent();
+                && earlier.named(Primitive.class, owner.name()).filter(PcsKind::isStonith).isPresent();
     }
 
     private static List<String> ending(SettingOwner owner, String name, String value, boolean isFenceDevice) {

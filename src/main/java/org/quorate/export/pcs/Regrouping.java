@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.quorate.export.pcs.command.PcsKind;
 import org.quorate.export.pcs.command.PcsLimits;
 import org.quorate.export.pcs.command.ResourceSteps;
 import org.quorate.model.AgentName;
@@ -39,8 +40,8 @@ final class Regrouping {
 
     private static boolean isMovable(Resource resource) {
         return PcsLimits.id(resource.name()).isEmpty() && switch (resource) {
-            case Primitive primitive -> primitive.template().isEmpty() && !primitive.agent().isFenceAgent()
-                    && !primitive.agent().isRemoteAgent()
+            case Primitive primitive -> primitive.template().isEmpty() && !PcsKind.isStonith(primitive)
+                    && !PcsKind.isRemote(primitive)
                     && primitive.guestNode().isEmpty();
             case Group group -> !group.members().isEmpty();
             case Clone clone -> !clone.master();

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.quorate.analysis.resources.Resources;
 import org.quorate.cib.XmlElement;
 import org.quorate.export.pcs.command.Pairs;
+import org.quorate.export.pcs.command.PcsKind;
 import org.quorate.export.pcs.command.PcsVersion;
 import org.quorate.export.pcs.command.ResourceSteps;
 import org.quorate.export.pcs.command.Step;
@@ -139,8 +140,8 @@ final class ResourceCommands {
         primitive.guestNode().ifPresent(lost::add);
         if (bundleOf(old, primitive.name()).filter(bundle -> !stays(bundle)).isEmpty()) {
             primitive.guestNode().ifPresent(node -> say(primitive, List.of("cluster", "node", "remove-guest", node)));
-            say(primitive, primitive.agent().isRemoteAgent() ? List.of("cluster", "node", "remove-remote", primitive.name())
-                    : List.of(primitive.agent().isFenceAgent() ? "stonith" : "resource", "remove", primitive.name()));
+            say(primitive, PcsKind.isRemote(primitive) ? List.of("cluster", "node", "remove-remote", primitive.name())
+                    : List.of(PcsKind.isStonith(primitive) ? "stonith" : "resource", "remove", primitive.name()));
         }
     }
 
@@ -215,14 +216,14 @@ final class ResourceCommands {
             words.addAll(meta);
         }
         if (!words.isEmpty()) {
-            say(is, Stream.concat(Stream.of(is.agent().isFenceAgent() ? "stonith" : "resource", "update", is.name()), words.stream())
+            say(is, Stream.concat(Stream.of(PcsKind.isStonith(is) ? "stonith" : "resource", "update", is.name()), words.stream())
                     .toList());
         }
         steps.addAll(undeclared.setParameters(forced));
         updated.stream().filter(undeclared::needsForce).map(undeclared::update).forEach(steps::add);
         operations.ifPresent(
                 changed -> changed.gone().forEach(index -> say(is,
-                        Stream.concat(version.removeOperation(is.agent().isFenceAgent()).stream(),
+                        Stream.concat(version.removeOperation(PcsKind.isStonith(is)).stream(),
                                 Stream.of(operationId(was, index))).toList())));
         List<String> utilization = ValueWords.pairs(was.utilization(), is.utilization());
         if (!utilization.isEmpty()) {

@@ -41,7 +41,7 @@ public final class NetworkNames {
         }
         topology.quorumDevice().flatMap(QuorumDevice::host).ifPresent(this::use);
         AgentDescriptions agents = AgentDescriptions.of(topology);
-        topology.all(Primitive.class).map(new Resolution(topology)::of).forEach(resource -> add(resource, agents.of(resource)));
+        topology.all(Primitive.class).map(new Resolution(topology)::of).forEach(resource -> add(topology, resource, agents.of(resource)));
     }
 
     /// Returns the topology with what the machines report. A report replaces an earlier one.
@@ -80,8 +80,8 @@ public final class NetworkNames {
         return machine.withNetworkNames(machine.interfaces(), resolves);
     }
 
-    private void add(Primitive resource, AgentBehaviour agent) {
-        if (resource.agent().isRemoteAgent()) {
+    private void add(Topology topology, Primitive resource, AgentBehaviour agent) {
+        if (topology.isRemoteConnection(resource)) {
             use(resource.name());
         }
         resource.guestNode().ifPresent(this::use);

@@ -32,7 +32,7 @@ final class Nod08QuorumOnlyNode extends BuiltInRule {
     @Override
     public Stream<Problem> check(Facts facts) {
         List<Node> nodes = facts.nodes().clusterNodes();
-        List<Resource> services = facts.resources().topLevel().filter(Nod08QuorumOnlyNode::isService).toList();
+        List<Resource> services = facts.resources().topLevel().filter(each -> isService(facts, each)).toList();
         PlacementTrials trials = PlacementTrials.of(facts);
         return nodes.size() < 3 ? Stream.empty() : nodes.stream().filter(node -> !facts.nodes().isStandby(node.name())).flatMap(node -> {
             List<Node> peers = nodes.stream().filter(peer -> !peer.equals(node)).toList();
@@ -47,9 +47,9 @@ final class Nod08QuorumOnlyNode extends BuiltInRule {
                 : small(facts, node, peers, there).or(() -> forgotten(facts, node, peers, services, there));
     }
 
-    private static boolean isService(Resource resource) {
+    private static boolean isService(Facts facts, Resource resource) {
         return !(resource instanceof Clone)
-                && !(resource instanceof Primitive primitive && (primitive.agent().isFenceAgent() || primitive.agent().isRemoteAgent()));
+                && !(resource instanceof Primitive primitive && (facts.isFenceDevice(primitive) || facts.isRemoteConnection(primitive)));
     }
 
     /// Whether a service may run on a node where nobody wants it in particular.

@@ -20,6 +20,7 @@ import org.quorate.model.Pdu;
 import org.quorate.model.PhysicalElement;
 import org.quorate.model.Primitive;
 import org.quorate.model.QuorumDevice;
+import org.quorate.model.Topology;
 import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
@@ -43,7 +44,7 @@ final class Nod13AddressesAreReadable extends BuiltInRule {
                         .map(address -> new Use(each, address, !facts.agent(each).is(AgentTrait.STRICT_ADDRESS))));
         // These texts can also be URLs or lists, so only those that are meant as an IP address are judged.
         Stream<Use> peers = facts.topology().elements().stream()
-                .flatMap(element -> peerAddresses(element).map(address -> new Use(element, address, true)))
+                .flatMap(element -> peerAddresses(facts.topology(), element).map(address -> new Use(element, address, true)))
                 .filter(use -> Addresses.looksNumeric(use.address()));
         // the same slip shows on a machine and on the node that it runs
         return Stream.of(cluster, machines, services, peers).flatMap(uses -> uses)
@@ -73,11 +74,11 @@ final class Nod13AddressesAreReadable extends BuiltInRule {
     }
 
     /// The addresses at which the cluster reaches a remote node, a fence device or a quorum device.
-    private static Stream<String> peerAddresses(Element element) {
+    private static Stream<String> peerAddresses(Topology topology, Element element) {
         return switch (element) {
-            case Primitive device when device.agent().isFenceAgent() ->
+            case Primitive device when topology.isFenceDevice(device) ->
                     Stream.of("ip", "ipaddr").flatMap(name -> device.parameter(name).stream());
-            case Primitive resource -> Remote.writtenAddressOf(resource).stream();
+            case Primitive resource -> Remote.writtenAddressOf(topology, resource).stream();
             case QuorumDevice device -> device.host().stream();
             default -> Stream.empty();
         };

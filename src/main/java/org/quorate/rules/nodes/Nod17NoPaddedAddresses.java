@@ -49,7 +49,7 @@ final class Nod17NoPaddedAddresses extends BuiltInRule {
             addresses(element, Element.class).forEach(address -> owners.computeIfAbsent(address, _ -> new ArrayList<>()).add(element));
         }
         addresses(topology.cluster(), Cluster.class).forEach(address -> owners.putIfAbsent(address, List.of()));
-        return owners.entrySet().stream().map(each -> problem(each.getKey(), each.getValue()));
+        return owners.entrySet().stream().map(each -> problem(topology, each.getKey(), each.getValue()));
     }
 
     private static <T> Set<PaddedAddress> addresses(T object, Class<T> type) {
@@ -62,7 +62,7 @@ final class Nod17NoPaddedAddresses extends BuiltInRule {
     }
 
     /// The fix is automatic only if no program can be using the address for another host.
-    private static Problem problem(PaddedAddress address, List<Element> owners) {
+    private static Problem problem(Topology topology, PaddedAddress address, List<Element> owners) {
         String place =
                 owners.isEmpty() ? "the cluster options" : Names.listed(owners.stream().map(Element::name).distinct().toList(), LISTED);
         String message = "The address %s in %s has leading zeros".formatted(address.text(), place);
@@ -70,7 +70,7 @@ final class Nod17NoPaddedAddresses extends BuiltInRule {
         if (address.octal().isEmpty() || address.octal().equals(address.decimal())) {
             return problem.withCase("one-reading").fix(change(address, address.decimal().orElseThrow()));
         }
-        boolean fences = owners.stream().anyMatch(owner -> owner instanceof Primitive primitive && primitive.agent().isFenceAgent());
+        boolean fences = owners.stream().anyMatch(owner -> owner instanceof Primitive primitive && topology.isFenceDevice(primitive));
         problem = problem.withCase(fences ? WRONG_TARGET : "two-readings");
         if (address.decimal().isPresent()) {
             problem = problem.choice(change(address, address.decimal().get()));

@@ -6,7 +6,6 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.constraints.Preferences;
 import org.quorate.analysis.nodes.Node;
 import org.quorate.model.Element;
 import org.quorate.model.LocationConstraint;
@@ -35,7 +34,7 @@ final class Res19LookedForInVain extends BuiltInRule {
         List<Node> remotes =
                 facts.nodes().all().stream().filter(node -> !node.isClusterNode() || onlyVotes(facts, node, demanding)).toList();
         List<Resource> services = demanding.stream()
-                .filter(resource -> facts.resources().primitives(resource).noneMatch(Preferences::runsOnClusterNodesOnly))
+                .filter(resource -> facts.resources().primitives(resource).noneMatch(facts::runsOnClusterNodesOnly))
                 .filter(resource -> remotes.stream().anyMatch(keptOff(facts, resource)))
                 .filter(facts.locations()::isLookedForEverywhere).toList();
         return services.isEmpty() ? Stream.empty() : Stream.of(Problem.alike(services, some -> problem(facts, remotes, some)));

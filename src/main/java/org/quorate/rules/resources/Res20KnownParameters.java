@@ -17,6 +17,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.agents.Misplaced;
 import org.quorate.finding.Severity;
 import org.quorate.finding.Trait;
+import org.quorate.model.AgentKind;
 import org.quorate.model.ClusterPart;
 import org.quorate.model.Nv;
 import org.quorate.model.NvSet;
@@ -81,7 +82,7 @@ final class Res20KnownParameters extends BuiltInRule {
 
     private static List<String> known(Primitive primitive, AgentMetadata agent) {
         Stream<String> everywhere = Stream.concat(agent.parameters().stream(),
-                primitive.agent().isFenceAgent() ? OptionCatalogue.FENCE_DEVICE.all().stream() : Stream.of()).map(Parameter::name);
+                AgentKind.FENCE.includes(agent.name()) ? OptionCatalogue.FENCE_DEVICE.all().stream() : Stream.of()).map(Parameter::name);
         Optional<FamilyParameters> limited = FamilyParameters.of(AgentDescriptions.bundled().of(primitive));
         return Stream.concat(everywhere, limited.stream().flatMap(each -> each.names().stream())).toList();
     }
@@ -91,7 +92,7 @@ final class Res20KnownParameters extends BuiltInRule {
         List<String> known = known(primitive, agent);
         return primitive.instanceAttributes().stream().flatMap(set -> set.pairs().stream())
                 .filter(pair -> !pair.name().isBlank() && !known.contains(pair.name()) && !TRACING.contains(pair.name()))
-                .filter(pair -> !(primitive.agent().isFenceAgent() && FENCE_ACTION.matcher(pair.name()).matches()));
+                .filter(pair -> !(AgentKind.FENCE.includes(agent.name()) && FENCE_ACTION.matcher(pair.name()).matches()));
     }
 
     /// A newer agent may have what the catalogue does not know, so only a likely slip of the keyboard is one.
@@ -109,7 +110,7 @@ final class Res20KnownParameters extends BuiltInRule {
         boolean isOfKnownRelease = facts.version().isBefore("3.0.0") && !facts.version().isBefore("2.0.0");
         boolean isOfKnownPackage = primitive.agent().provider().filter("heartbeat"::equals).isPresent()
                 || primitive.agent().type().startsWith("fence_");
-        if (!isOfKnownPackage || !(isOfKnownRelease || isOfOtherFenceAgent(primitive, pair))) {
+        if (!isOfKnownPackage || !(isOfKnownRelease || (facts.isFenceDevice(primitive) && isOfOtherFenceAgent(pair)))) {
             return Optional.empty();
         }
         Problem problem = problem(primitive, pair).as(Severity.INFO)
@@ -123,9 +124,9 @@ final class Res20KnownParameters extends BuiltInRule {
     }
 
     /// Such a parameter is probably left from an earlier agent.
-    private static boolean isOfOtherFenceAgent(Primitive primitive, Nv pair) {
+    private static boolean isOfOtherFenceAgent(Nv pair) {
         AgentCatalogue catalogue = AgentCatalogue.bundled();
-        return primitive.agent().isFenceAgent() && catalogue.entries().stream().map(AgentCatalogue.Entry::name)
+        return catalogue.entries().stream().map(AgentCatalogue.Entry::name)
                 .filter(name -> name.type().startsWith("fence_")).flatMap(name -> catalogue.find(name).stream())
                 .anyMatch(other -> other.parameter(pair.name()).isPresent());
     }

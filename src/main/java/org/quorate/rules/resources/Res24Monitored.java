@@ -36,7 +36,7 @@ final class Res24Monitored extends BuiltInRule {
     public Stream<Problem> check(Facts facts) {
         return Stream.<Stream<Problem>>of(
                 byAgent(facts, primitive -> Actions.monitors(primitive).findAny().isEmpty())
-                        .map(alike -> Problem.alike(alike, some -> remedied(facts, some, unmonitored(some)))),
+                        .map(alike -> Problem.alike(alike, some -> remedied(facts, some, unmonitored(facts, some)))),
                 byAgent(facts, primitive -> isPromotable(facts, primitive) && Actions.monitors(primitive).findAny().isPresent()
                         && Actions.monitors(primitive).noneMatch(Actions::isOfPromoted))
                         .map(alike -> Problem.alike(alike, some -> remedied(facts, some, promoted(some)))),
@@ -54,13 +54,13 @@ final class Res24Monitored extends BuiltInRule {
     }
 
     private static Stream<List<Primitive>> byAgent(Facts facts, Predicate<Primitive> filter) {
-        return facts.topology().all(Primitive.class).filter(filter).filter(primitive -> !isWatched(primitive))
+        return facts.topology().all(Primitive.class).filter(filter).filter(primitive -> !isWatched(facts, primitive))
                 .collect(Collectors.groupingBy(Primitive::agent, LinkedHashMap::new, Collectors.toList())).values().stream();
     }
 
     /// The fencer takes care of the watchdog, the daemon sbd of its disks, and Pacemaker itself of the connection to a guest node.
-    private static boolean isWatched(Primitive primitive) {
-        return primitive.guestNode().isPresent() || Actions.isRestartedByOther(primitive) || primitive.agent().isFenceAgent()
+    private static boolean isWatched(Facts facts, Primitive primitive) {
+        return primitive.guestNode().isPresent() || Actions.isRestartedByOther(primitive) || facts.isFenceDevice(primitive)
                 && Set.of(FenceAgent.WATCHDOG, FenceAgent.SBD).contains(FenceAgent.of(primitive.agent().type()));
     }
 
@@ -69,10 +69,10 @@ final class Res24Monitored extends BuiltInRule {
                 && Actions.mayPromote(primitive.agent());
     }
 
-    private static Problem unmonitored(List<Primitive> alike) {
-        Problem problem = problem(alike, "not monitored").withCase(alike.getFirst().agent().isFenceAgent()
+    private static Problem unmonitored(Facts facts, List<Primitive> alike) {
+        Problem problem = problem(alike, "not monitored").withCase(facts.isFenceDevice(alike.getFirst())
                 ? "fence-device" : "unmonitored");
-        return alike.getFirst().agent().isRemoteAgent()
+        return facts.isRemoteConnection(alike.getFirst())
                 ? problem.withCase("remote-node").because("The cluster does not detect a failure of the remote node.").as(Severity.ERROR)
                 : problem.because("Without a recurring monitor, Pacemaker does not detect a failure.");
     }

@@ -5,7 +5,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.constraints.Colocations;
-import org.quorate.analysis.constraints.Preferences;
 import org.quorate.analysis.failover.DependentNodes;
 import org.quorate.analysis.nodes.Node;
 import org.quorate.analysis.paths.StorageUse;
@@ -78,7 +77,7 @@ final class Res65DependentsCanFollow extends BuiltInRule {
         if (!isPromoted || !promotion.isAddress(dependent)) {
             return admission.adding(beyond).filter(_ -> StorageUse.of(facts).withoutAccess(dependent, beyond).isEmpty()
                     && (beyond.stream().allMatch(Node::isClusterNode)
-                            || facts.resources().primitives(dependent).noneMatch(Preferences::runsOnClusterNodesOnly)));
+                            || facts.resources().primitives(dependent).noneMatch(facts::runsOnClusterNodesOnly)));
         }
         return admission.releasing(beyond).map(release -> promotion.isBefore(dependent) || promotion.isAgainst(dependent) ? release
                 : release.and(ResourceRemedy.startAfterPromotion(dependent.name(), primary.name())));

@@ -106,7 +106,7 @@ public final class FailureHarms {
     }
 
     public String kind(String name) {
-        return topology.find(element(name)).map(Term::of) + " " + part(name).aspect();
+        return topology.find(element(name)).map(object -> Term.of(object, topology)) + " " + part(name).aspect();
     }
 
     /// Returns a clause, with a remark after its subject: `rack1 (new) fails`.

@@ -131,7 +131,7 @@ final class PlacementChanges {
 
     /// Finds a node that the constraints allow only after the fix. A resource may need several failures to get there.
     private Optional<Price> openedNode() {
-        for (Resource old : before.resources().all().filter(PlacementChanges::needsNode).toList()) {
+        for (Resource old : before.resources().all().filter(this::needsNode).toList()) {
             Resource now = after.topology().find(old.id(), Resource.class).orElse(null);
             if (now == null) {
                 continue;
@@ -148,8 +148,8 @@ final class PlacementChanges {
         return Optional.empty();
     }
 
-    private static boolean needsNode(Resource resource) {
-        return resource instanceof Bundle || (resource instanceof Primitive primitive && !primitive.agent().isFenceAgent());
+    private boolean needsNode(Resource resource) {
+        return resource instanceof Bundle || (resource instanceof Primitive primitive && !before.isFenceDevice(primitive));
     }
 
     private static Set<Node> places(Facts facts, Resource resource) {

@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.constraints.Preferences;
 import org.quorate.analysis.hardware.Part;
 import org.quorate.analysis.nodes.Node;
 import org.quorate.analysis.paths.FaultTree;
@@ -50,7 +49,7 @@ public final class EquivalentRemotes {
     /// Returns the cells to which a resource can move from outside.
     private static Set<Symmetry.Cell> openCells(Facts facts, EquivalentFailures equivalents) {
         return facts.topology().all(Primitive.class)
-                .filter(each -> !Preferences.runsOnClusterNodesOnly(each) && !equivalents.ties().runsEverywhere(each.name()))
+                .filter(each -> !facts.runsOnClusterNodesOnly(each) && !equivalents.ties().runsEverywhere(each.name()))
                 .flatMap(each -> facts.locations().allowed(each).stream().flatMap(node -> equivalents.symmetry().cell(node.name()).stream())
                         .filter(cell -> cell.position(each.name()) < 0))
                 .collect(Collectors.toSet());

@@ -4,7 +4,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.constraints.Preferences;
 import org.quorate.model.Bundle;
 import org.quorate.model.Clone;
 import org.quorate.model.Constraint;
@@ -73,7 +72,7 @@ final class TieBreaks {
         if (facts.isRemoteConnection(primitive)) {
             return !constrained.contains(primitive.name()) && facts.resources().parent(primitive.name()).isEmpty();
         }
-        return Preferences.runsOnClusterNodesOnly(primitive) || (!problem.isMigratable(primitive.name())
+        return facts.runsOnClusterNodesOnly(primitive) || (!problem.isMigratable(primitive.name())
                 && facts.locations().allowed(primitive).stream().allMatch(node -> cell.position(node.name()) >= 0));
     }
 

@@ -108,7 +108,8 @@ public final class Finder {
         Map<List<String>, Entry> objects = new LinkedHashMap<>();
         session.design().topology().elements().forEach(element -> {
             Kind kind = Kinds.of(element, session.facts());
-            objects.putIfAbsent(List.of(element.name(), kind.word()), new Entry(Summary.title(element), kind.word(), Synonyms.of(element), kind.icon(),
+            objects.putIfAbsent(List.of(element.name(), kind.word()), new Entry(Summary.title(element), kind.word(),
+                    Synonyms.of(element, session.design().topology()), kind.icon(),
                     () -> go.accept(element.id()), () -> add.accept(element.id())));
         });
         return objects.values().stream();

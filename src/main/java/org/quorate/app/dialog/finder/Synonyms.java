@@ -11,6 +11,7 @@ import org.quorate.model.Clone;
 import org.quorate.model.Element;
 import org.quorate.model.Primitive;
 import org.quorate.model.Term;
+import org.quorate.model.Topology;
 import org.quorate.text.DataFile;
 import org.quorate.text.Identifiers;
 
@@ -31,8 +32,8 @@ public final class Synonyms {
     }
 
     /// The words for the object's type, and for its agent if it has one.
-    static List<String> of(Element element) {
-        List<String> words = new ArrayList<>(of("object " + Identifiers.of(Term.of(element))));
+    static List<String> of(Element element, Topology topology) {
+        List<String> words = new ArrayList<>(of("object " + Identifiers.of(Term.of(element, topology))));
         if (element instanceof Clone clone && clone.isPromotable()) {
             words.addAll(of("object promotable-clone"));
         }

@@ -37,7 +37,7 @@ record ObjectCaptions(Facts facts, Placement placement) {
                     "The cluster starts, stops and moves the VM as resource %s. Fencing: only with its host."
                             .formatted(resource.get().name()));
         }
-        String kind = Sentence.capitalised(Term.of(element).one());
+        String kind = Sentence.capitalised(Term.of(element, facts.topology()).one());
         if (element instanceof Machine) {
             return new Caption("%s · %s, %s".formatted(element.name(), kind, MachineRole.OUTSIDE.term()), "");
         }

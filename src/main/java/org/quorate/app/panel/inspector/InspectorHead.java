@@ -57,10 +57,11 @@ final class InspectorHead extends HBox {
 
     /// Several: `4 fence devices`, `fence_ipmilan, all of them`
     void show(List<Element> elements, Facts facts) {
-        boolean alike = elements.stream().map(Term::of).distinct().count() == 1;
+        List<Term> terms = elements.stream().map(element -> Term.of(element, facts.topology())).distinct().toList();
+        boolean alike = terms.size() == 1;
         List<String> agents = elements.stream().map(element -> element instanceof Primitive primitive ? primitive.agent().type() : "").distinct().toList();
         String line = agents.size() == 1 && !agents.getFirst().isEmpty() ? agents.getFirst() + " (all selected objects)" : "";
-        present(alike ? Kinds.of(elements.getFirst(), facts) : Kind.NOTE, alike ? Term.of(elements.getFirst()).counted(elements.size())
+        present(alike ? Kinds.of(elements.getFirst(), facts) : Kind.NOTE, alike ? terms.getFirst().counted(elements.size())
                 : Count.of(elements.size(), "object"), line);
     }
 

@@ -11,6 +11,7 @@ import org.quorate.agents.OfferedAgent;
 import org.quorate.app.widget.control.AgentList;
 import org.quorate.compose.drop.PaletteItem;
 import org.quorate.importing.draft.AgentLookup;
+import org.quorate.model.AgentKind;
 import org.quorate.model.AgentName;
 import org.quorate.text.Identifiers;
 import org.quorate.text.Search;
@@ -60,7 +61,7 @@ public final class ServiceAgents {
     static Optional<AgentName> typed(String text) {
         return Optional.of(text.strip()).filter(name -> name.matches("\\S+:\\S+")).flatMap(AgentLookup::resource)
                 .map(AgentLookup.Result::agent)
-                .filter(agent -> agent.standard().equals("ocf") ? isService(agent) : !agent.isFenceAgent());
+                .filter(agent -> agent.standard().equals("ocf") ? isService(agent) : !AgentKind.FENCE.includes(agent));
     }
 
     private static boolean isService(AgentName agent) {

@@ -38,20 +38,20 @@ final class ChangedLines {
 
     static List<Line> between(Design before, Design after) {
         ChangedLines changed = new ChangedLines(Names.of(before.topology().elements()));
-        before.topology().elements().forEach(element -> changed.compare(element, after.topology().elements().find(element.id())));
+        before.topology().elements().forEach(element -> changed.compare(before, element, after.topology().elements().find(element.id())));
         after.topology().elements().stream().filter(element -> !before.topology().elements().contains(element.id()))
-                .forEach(element -> changed.lines.add(new Line(true, element.name(), whole(element))));
+                .forEach(element -> changed.lines.add(new Line(true, element.name(), whole(element, after))));
         changed.compare("cluster", before.topology().cluster(), after.topology().cluster());
         return List.copyOf(changed.lines);
     }
 
-    private void compare(Element element, Optional<Element> now) {
+    private void compare(Design before, Element element, Optional<Element> now) {
         now.ifPresentOrElse(changed -> compare(names.of(element), (Record) element, (Record) changed),
-                () -> lines.add(new Line(false, names.of(element), whole(element))));
+                () -> lines.add(new Line(false, names.of(element), whole(element, before))));
     }
 
-    private static String whole(Element element) {
-        return (Term.of(element).one() + " " + Summary.of(element)).strip();
+    private static String whole(Element element, Design design) {
+        return (Term.of(element, design.topology()).one() + " " + Summary.of(element)).strip();
     }
 
     private void compare(String owner, Record before, Record after) {

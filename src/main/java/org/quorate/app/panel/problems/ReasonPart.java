@@ -32,12 +32,13 @@ final class ReasonPart extends VBox {
             getChildren().add(Labels.of("Evidence", "detail-head"));
             evidence.forEach(fact -> getChildren().add(new LinkedText(fact, names, go)));
             finding.subjects().stream().flatMap(id -> judged.design().topology().elements().find(id).stream()).limit(NAMED)
-                    .forEach(element -> getChildren().add(new LinkedText(fact(element, names), names, go)));
+                    .forEach(element -> getChildren().add(new LinkedText(fact(element, judged), names, go)));
         }
     }
 
-    private static String fact(Element element, Names names) {
+    private static String fact(Element element, Judged judged) {
+        String kind = Term.of(element, judged.design().topology()).withArticle();
         String summary = Summary.of(element);
-        return "%s is %s%s".formatted(names.of(element), Term.of(element).withArticle(), summary.isEmpty() ? "" : " (" + summary + ")");
+        return "%s is %s%s".formatted(judged.names().of(element), kind, summary.isEmpty() ? "" : " (" + summary + ")");
     }
 }

@@ -135,9 +135,9 @@ public final class PcsPlanner {
         return parts;
     }
 
-    private static void append(List<Part> parts, ClusterElement element, List<Step> steps) {
+    private void append(List<Part> parts, ClusterElement element, List<Step> steps) {
         String title = title(element);
-        boolean isRemote = element instanceof Primitive primitive && primitive.agent().isRemoteAgent();
+        boolean isRemote = element instanceof Primitive primitive && PcsKind.isRemote(primitive);
         if (!parts.isEmpty() && parts.getLast().addsRemoteNodes() == isRemote && parts.getLast().title().equals(title)) {
             Part last = parts.removeLast();
             parts.add(last.withSteps(Stream.concat(last.steps().stream(), steps.stream()).toList()));
@@ -146,10 +146,10 @@ public final class PcsPlanner {
         }
     }
 
-    private static String title(ClusterElement element) {
+    private String title(ClusterElement element) {
         return switch (element) {
-            case Primitive primitive when primitive.agent().isFenceAgent() -> "Fence devices";
-            case Primitive primitive when primitive.agent().isRemoteAgent() -> "Remote nodes";
+            case Primitive primitive when topology.isFenceDevice(primitive) -> "Fence devices";
+            case Primitive primitive when PcsKind.isRemote(primitive) -> "Remote nodes";
             case Primitive primitive when primitive.guestNode().isPresent() -> "Guest node VMs";
             default -> "Resources";
         };

@@ -147,7 +147,7 @@ public final class PcsRefusals {
             add(primitive.name(), missingParameters(primitive, agent));
             add(primitive.name(), duplicateValues(primitive, agent));
         });
-        if (primitive.agent().isFenceAgent() && NvSet.names(primitive.instanceAttributes(), "action")) {
+        if (PcsKind.isStonith(primitive) && NvSet.names(primitive.instanceAttributes(), "action")) {
             add(primitive.name(), Stream.of("the parameter action is deprecated; use pcmk_off_action or pcmk_reboot_action."));
         }
         add(primitive.name(), primitive.operations().stream().flatMap(PcsRefusals::operationOptions));
@@ -163,7 +163,7 @@ public final class PcsRefusals {
     /// Unlike Pacemaker, pcs also requires a parameter that has a default.
     private static Stream<String> missingParameters(Primitive primitive, AgentMetadata agent) {
         return agent.parameters().stream().filter(parameter -> parameter.required() && !parameter.deprecated())
-                .filter(parameter -> !(primitive.agent().isFenceAgent() && SUPPLIED_BY_PACEMAKER.contains(parameter.name())))
+                .filter(parameter -> !(PcsKind.isStonith(primitive) && SUPPLIED_BY_PACEMAKER.contains(parameter.name())))
                 .filter(parameter -> Stream.concat(Stream.of(parameter.name()), parameter.obsoletes().stream())
                         .noneMatch(name -> NvSet.names(primitive.instanceAttributes(), name)))
                 .map(parameter -> "%s requires the parameter %s%s.".formatted(primitive.agent(), parameter.name(), parameter.releases()
@@ -174,7 +174,7 @@ public final class PcsRefusals {
         List<String> problems = new ArrayList<>();
         for (Parameter parameter : agent.parameters()) {
             // connections to different servers may use the same port
-            if (parameter.unique() && !(primitive.agent().isRemoteAgent() && parameter.name().equals("port"))) {
+            if (parameter.unique() && !(PcsKind.isRemote(primitive) && parameter.name().equals("port"))) {
                 primitive.parameter(parameter.name())
                         .map(value -> firstUsers.putIfAbsent(new UniqueValue(primitive.agent(), parameter.name(), value), primitive.name()))
                         .ifPresent(first -> problems

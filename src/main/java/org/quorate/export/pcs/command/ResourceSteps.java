@@ -110,14 +110,14 @@ public final class ResourceSteps {
     private Optional<String> contents(Resource resource) {
         List<Resource> children = children(resource);
         return first(when(children.isEmpty(), "an empty group or clone"),
-                when(children.stream().anyMatch(child -> child instanceof Primitive primitive && primitive.agent().isFenceAgent()),
+                when(children.stream().anyMatch(child -> child instanceof Primitive primitive && PcsKind.isStonith(primitive)),
                         "a fence device in a group or clone"),
                 any(children, this::limit));
     }
 
     private Optional<String> inside(Primitive primitive) {
         return first(PcsLimits.id(primitive.name()),
-                when(primitive.agent().isFenceAgent() || primitive.agent().isRemoteAgent() || primitive.guestNode().isPresent(),
+                when(PcsKind.isStonith(primitive) || PcsKind.isRemote(primitive) || primitive.guestNode().isPresent(),
                 "a node or fence device in a bundle"), limit(primitive));
     }
 
@@ -132,8 +132,8 @@ public final class ResourceSteps {
                 PcsLimits.utilization(primitive.utilization()),
                 PcsLimits.operations(primitive.operations()),
                 PcsLimits.foreign(primitive.foreign()),
-                when(primitive.agent().isRemoteAgent() && primitive.guestNode().isPresent(), "a remote node that is a guest node as well"),
-                primitive.agent().isRemoteAgent() ? otherThan(primitive.instanceAttributes(), CONNECTION) : Optional.empty(),
+                when(PcsKind.isRemote(primitive) && primitive.guestNode().isPresent(), "a remote node that is a guest node as well"),
+                PcsKind.isRemote(primitive) ? otherThan(primitive.instanceAttributes(), CONNECTION) : Optional.empty(),
                 when(primitive.guestNode().isPresent() && GUEST.stream().anyMatch(name -> hasSecret(primitive, name)), "a secret in a guest node's address"));
     }
 
@@ -169,7 +169,7 @@ public final class ResourceSteps {
         steps.add(created(undeclared.declaredPart(), where));
         steps.addAll(undeclared.steps(version));
         if (primitive.operations().stream().noneMatch(operation -> operation.name().equals("monitor"))) {
-            steps.add(say(primitive, version.removeOperation(primitive.agent().isFenceAgent()), words(primitive.name(), "monitor")));
+            steps.add(say(primitive, version.removeOperation(PcsKind.isStonith(primitive)), words(primitive.name(), "monitor")));
         }
         if (!primitive.utilization().isEmpty()) {
             steps.add(say(primitive, words("resource", "utilization", primitive.name()), Pairs.of(primitive.utilization())));
@@ -180,15 +180,15 @@ public final class ResourceSteps {
 
     private static Step created(Primitive primitive, List<String> where) {
         List<String> words = new ArrayList<>();
-        if (primitive.agent().isRemoteAgent()) {
+        if (PcsKind.isRemote(primitive)) {
             words.addAll(words("cluster", "node", "add-remote", primitive.name(), primitive.parameter("server").orElse(primitive.name())));
             words.addAll(Pairs.of(without(primitive.instanceAttributes(), Set.of("server"))));
         } else {
-            words.addAll(primitive.agent().isFenceAgent() ? words("stonith", "create", primitive.name(), primitive.agent().type())
+            words.addAll(PcsKind.isStonith(primitive) ? words("stonith", "create", primitive.name(), primitive.agent().type())
                     : words("resource", "create", primitive.name(), primitive.agent().toString()));
             words.addAll(Pairs.of(primitive.instanceAttributes()));
         }
-        if (!primitive.agent().isFenceAgent() || !primitive.operations().equals(MADE_BY_PCS)) {
+        if (!PcsKind.isStonith(primitive) || !primitive.operations().equals(MADE_BY_PCS)) {
             words.addAll(Pairs.operations(primitive.operations()));
         }
         words.addAll(Pairs.after("meta", primitive.guestNode().isPresent() ? without(primitive.metaAttributes(), GUEST) : primitive.metaAttributes()));

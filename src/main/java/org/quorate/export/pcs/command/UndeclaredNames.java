@@ -53,7 +53,7 @@ public record UndeclaredNames(Primitive primitive) {
     List<Step> steps(PcsVersion version) {
         List<Step> steps = new ArrayList<>(setParameters(parameters()));
         for (Operation operation : primitive.operations().stream().filter(this::needsForce).toList()) {
-            List<String> words = Stream.of(version.addOperation(primitive.agent().isFenceAgent()).stream(), Stream.of(primitive.name()),
+            List<String> words = Stream.of(version.addOperation(PcsKind.isStonith(primitive)).stream(), Stream.of(primitive.name()),
                     Pairs.operations(List.of(operation)).stream().skip(1)).flatMap(part -> part).toList();
             steps.add(forced(words, operation));
         }
@@ -76,7 +76,7 @@ public record UndeclaredNames(Primitive primitive) {
     }
 
     private Stream<String> updateCommand() {
-        return Stream.of(primitive.agent().isFenceAgent() ? "stonith" : "resource", "update", primitive.name());
+        return Stream.of(PcsKind.isStonith(primitive) ? "stonith" : "resource", "update", primitive.name());
     }
 
     public List<Nv> parameters() {
@@ -104,9 +104,9 @@ public record UndeclaredNames(Primitive primitive) {
         if (SYSTEM_SERVICES.contains(agent.standard())) {
             return true;
         }
-        boolean isAddedByPcs = primitive.agent().isFenceAgent() ? OptionCatalogue.FENCE_DEVICE.find(name).isPresent()
+        boolean isAddedByPcs = PcsKind.isStonith(primitive) ? OptionCatalogue.FENCE_DEVICE.find(name).isPresent()
                 : TRACE_PARAMETERS.contains(name) && agent.provider().filter(TRACEABLE_PROVIDERS::contains).isPresent();
-        boolean isRemovedByPcs = primitive.agent().isFenceAgent() && COMMAND_LINE_PARAMETERS.contains(name);
+        boolean isRemovedByPcs = PcsKind.isStonith(primitive) && COMMAND_LINE_PARAMETERS.contains(name);
         return !isAddedByPcs && metadata().filter(known -> isRemovedByPcs || known.parameter(name).isEmpty()).isPresent();
     }
 
@@ -120,7 +120,7 @@ public record UndeclaredNames(Primitive primitive) {
             return !SERVICE_ACTIONS.contains(name) && (standard.equals("systemd") || !LSB_ACTIONS.contains(name));
         }
         // Pacemaker adds these two to the metadata of a fence agent
-        if (primitive.agent().isFenceAgent() && (name.equals("start") || name.equals("stop"))) {
+        if (PcsKind.isStonith(primitive) && (name.equals("start") || name.equals("stop"))) {
             return false;
         }
         return metadata().filter(known -> known.actions().stream().noneMatch(action -> action.name().equals(name))).isPresent();

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.importing.draft.AgentLookup;
+import org.quorate.model.AgentKind;
 import org.quorate.model.AgentName;
 import org.quorate.model.ClusterPart;
 
@@ -115,7 +116,7 @@ final class ResourceCreation {
                 .set("provider", agent.provider().orElse("")).set("type", agent.type());
         state.created(primitive);
         state.validatesNames(words);
-        boolean fences = agent.isFenceAgent();
+        boolean fences = AgentKind.FENCE.includes(agent);
         state.describes(fences ? ClusterPart.FENCE_DEVICES : ClusterPart.RESOURCES);
         if (wrapper.equals("--master") && !meta.isEmpty()) {
             cloneMeta.putAll(meta);

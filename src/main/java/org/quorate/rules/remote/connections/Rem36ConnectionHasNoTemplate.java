@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.model.AgentKind;
 import org.quorate.model.Constraint;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
@@ -29,7 +30,8 @@ final class Rem36ConnectionHasNoTemplate extends BuiltInRule {
     @Override
     public Stream<Problem> check(Facts facts) {
         Topology stored = facts.asWritten();
-        return stored.all(Template.class).filter(template -> template.agent().isRemoteAgent()).map(template -> problem(stored, template));
+        return stored.all(Template.class).filter(template -> AgentKind.REMOTE.includes(template.agent()))
+                .map(template -> problem(stored, template));
     }
 
     private static Problem problem(Topology stored, Template template) {

@@ -5,7 +5,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.constraints.Preferences;
 import org.quorate.analysis.nodes.Node;
 import org.quorate.analysis.nodes.ToldAttributes;
 import org.quorate.analysis.paths.StorageUse;
@@ -39,7 +38,7 @@ final class Rem22ResourcesSpread extends BuiltInRule {
         Lazy<GuestOwners> owners = new Lazy<>(() -> new GuestOwners(facts));
         return remotes.isEmpty() || !facts.locations().isSymmetric() ? Stream.empty() : facts.resources().topLevel()
                 .filter(resource -> !isOnEveryNode(facts, resource) && facts.resources().primitives(resource)
-                        .noneMatch(Preferences::runsOnClusterNodesOnly))
+                        .noneMatch(facts::runsOnClusterNodesOnly))
                 .flatMap(resource -> problem(facts, resource).filter(_ -> trials.mayRunOnAny(resource, remotes))
                         .or(() -> intoOtherGuests(facts, trials, resource, owners)).stream());
     }

@@ -5,7 +5,6 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.constraints.Preferences;
 import org.quorate.analysis.nodes.Node;
 import org.quorate.analysis.nodes.ToldAttributes;
 import org.quorate.model.Clone;
@@ -25,7 +24,7 @@ final class Rem23ClonesSpread extends BuiltInRule {
         PlacementTrials trials = PlacementTrials.of(facts);
         return remotes.isEmpty() || !facts.locations().isSymmetric() ? Stream.empty() : facts.topology().all(Clone.class)
                 .filter(clone -> clone.meta("clone-max").isEmpty() && facts.locations().of(clone).isEmpty()
-                        && facts.resources().primitives(clone).noneMatch(Preferences::runsOnClusterNodesOnly))
+                        && facts.resources().primitives(clone).noneMatch(facts::runsOnClusterNodesOnly))
                 .filter(clone -> !facts.colocations().places(clone, facts.locations()).stream().allMatch(Node::isClusterNode))
                 .filter(clone -> !isReadOnRemoteNodes(facts, clone) && spreads(trials, clone, remotes))
                 .map(clone -> ClusterNodesOnly.offer(facts,

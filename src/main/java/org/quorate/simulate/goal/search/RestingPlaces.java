@@ -14,7 +14,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.constraints.Preferences;
 import org.quorate.analysis.hardware.Part;
 import org.quorate.analysis.nodes.Node;
 import org.quorate.analysis.work.Lazy;
@@ -80,7 +79,7 @@ final class RestingPlaces {
             return;
         }
         Set<Node> current = nodes(start.condition(), resource);
-        boolean needsMember = facts.resources().primitives(resource).anyMatch(Preferences::runsOnClusterNodesOnly);
+        boolean needsMember = facts.resources().primitives(resource).anyMatch(facts::runsOnClusterNodesOnly);
         targets.put(resource.name(), facts.locations().allowed(resource).stream()
                 .filter(node -> !current.isEmpty() && !current.contains(node) && (node.isClusterNode() || !needsMember))
                 .filter(node -> loads.canTake(node.name(), resource.name())).toList());

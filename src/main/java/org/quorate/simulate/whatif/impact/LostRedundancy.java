@@ -89,12 +89,12 @@ final class LostRedundancy {
                         each.getKey().stream().map(loss -> Count.form(each.getValue().size(), loss.singular(), loss.plural())).toList())));
     }
 
-    private static String subject(List<Element> elements) {
+    private String subject(List<Element> elements) {
         if (elements.size() <= NAMED) {
             return Names.listed(elements.stream().map(Element::name).toList());
         }
         Map<Term, Integer> counts = new LinkedHashMap<>();
-        elements.forEach(element -> counts.merge(Term.of(element), 1, Integer::sum));
+        elements.forEach(element -> counts.merge(Term.of(element, facts.topology()), 1, Integer::sum));
         return Names.listed(counts.entrySet().stream().map(each -> each.getKey().counted(each.getValue())).toList());
     }
 

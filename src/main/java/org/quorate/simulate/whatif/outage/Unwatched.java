@@ -42,7 +42,8 @@ final class Unwatched {
                 : facts.topology().all(Primitive.class)
                         .filter(primitive -> !facts.isFenceDevice(primitive) && primitive.guestNode().isEmpty()).toList();
         names = new HashSet<>(without(known.stream(), monitor -> !Actions.isOfPromoted(monitor)));
-        facts.topology().all(Primitive.class).filter(each -> facts.actions().ignoresLostConnection(each).isPresent())
+        facts.topology().all(Primitive.class).filter(facts::isRemoteConnection)
+                .filter(each -> facts.actions().ignoresLostConnection(each).isPresent())
                 .forEach(connection -> names.add(connection.name()));
         whenPromoted =
                 without(known.stream()

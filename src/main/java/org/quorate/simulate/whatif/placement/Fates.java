@@ -145,7 +145,8 @@ final class Fates {
 
     private FateReason unrecovered(Optional<String> remote) {
         Optional<String> onFail =
-                remote.flatMap(name -> facts.topology().named(Primitive.class, name)).flatMap(facts.actions()::ignoresLostConnection);
+                remote.flatMap(name -> facts.topology().named(Primitive.class, name)).filter(facts::isRemoteConnection)
+                        .flatMap(facts.actions()::ignoresLostConnection);
         return onFail.isPresent() ? new FateReason.LossIgnored(remote.orElseThrow(), onFail.get()) : new FateReason.Unnoticed(remote);
     }
 

@@ -196,8 +196,8 @@ final class RecoverySteps {
     }
 
     /// The connection to a remote node is no move: the node stays where it is.
-    private static Words withChange(Words words, Lane lane, List<RecoveryAction> all, RecoveryOrder order) {
-        return all.getFirst().primitive().agent().isRemoteAgent() ? words : switch (all.getFirst().deed()) {
+    private Words withChange(Words words, Lane lane, List<RecoveryAction> all, RecoveryOrder order) {
+        return facts.isRemoteConnection(all.getFirst().primitive()) ? words : switch (all.getFirst().deed()) {
             case START -> words.withChange(StepChange.ofStarts(all, lane.subject() == Subject.SERVICES ? "resource" : "VM"));
             case MIGRATE -> words.withChange(StepChange.ofMigrations(all));
             case PROMOTE -> words.withChange(StepChange.ofPromotions(all, order.actions(), words.text()));

@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.quorate.analysis.Facts;
 import org.quorate.designfile.DesignText;
 import org.quorate.finding.UnusableFileException;
+import org.quorate.model.AgentKind;
 import org.quorate.model.Design;
 import org.quorate.model.Operation;
 import org.quorate.model.Primitive;
@@ -41,7 +42,7 @@ class Rem36ConnectionHasNoTemplateTest {
 
         Primitive edge = fixed.topology().named(Primitive.class, "edge").orElseThrow();
         assertThat(problems(fixed)).isEmpty();
-        assertThat(edge.agent().isRemoteAgent()).isTrue();
+        assertThat(AgentKind.REMOTE.includes(edge.agent())).isTrue();
         assertThat(edge.parameter("reconnect_interval")).contains("300s");
         assertThat(edge.parameter("server")).contains("10.0.0.21");
         assertThat(edge.operations()).extracting(Operation::interval).containsExactly("30s");

@@ -96,7 +96,7 @@ final class Casualties {
 
     private Word word(Part part) {
         return switch (part.aspect()) {
-            case WHOLE -> facts.topology().find(part.element()).map(Casualties::term).map(Word::of).orElse(new Word("object"));
+            case WHOLE -> facts.topology().find(part.element()).map(this::term).map(Word::of).orElse(new Word("object"));
             case CONTROLLER -> new Word("BMC");
             case SUPPLY -> new Word("power supply", "power supplies");
             case PORT -> new Word("network port");
@@ -109,11 +109,11 @@ final class Casualties {
         };
     }
 
-    private static Term term(Element element) {
+    private Term term(Element element) {
         return switch (element) {
             case VirtualMachine _ -> Term.VM;
             case Resource _ -> Term.RESOURCE;
-            default -> Term.of(element);
+            default -> Term.of(element, facts.topology());
         };
     }
 }

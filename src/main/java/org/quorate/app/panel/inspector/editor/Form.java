@@ -6,12 +6,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.model.Components;
+import org.quorate.model.Topology;
 
 /// The fields of a record type, in sections.
 ///
@@ -42,7 +44,7 @@ public record Form<R extends Record>(Class<R> type, List<Section> sections, Func
     /// @param applies  whether the section says something of a record
     /// @param isFolded whether it is folded at first
     /// @param note     summarises a record at the end of the heading; empty: nothing
-    public record Section(Kind kind, String title, List<Field> fields, Predicate<Record> applies, boolean isFolded,
+    public record Section(Kind kind, String title, List<Field> fields, BiPredicate<Record, Topology> applies, boolean isFolded,
             Function<Record, String> note) {
 
         public Section {
@@ -50,10 +52,14 @@ public record Form<R extends Record>(Class<R> type, List<Section> sections, Func
         }
 
         Section(Kind kind, String title, List<Field> fields) {
-            this(kind, title, fields, _ -> true, false, _ -> "");
+            this(kind, title, fields, (_, _) -> true, false, _ -> "");
         }
 
         public Section when(Predicate<Record> newApplies) {
+            return when((record, _) -> newApplies.test(record));
+        }
+
+        public Section when(BiPredicate<Record, Topology> newApplies) {
             return new Section(kind, title, fields, newApplies, isFolded, note);
         }
 

@@ -138,7 +138,7 @@ public final class RecordEditor<R extends Record> implements WideEditor<R> {
     }
 
     private boolean applies(Part part, List<R> records) {
-        return records.stream().map(context::withInheritedAgent).allMatch(part.section().applies());
+        return records.stream().allMatch(record -> part.section().applies().test(record, context.topology().get()));
     }
 
     /// Leaves out sections that say nothing of these records.

@@ -42,7 +42,7 @@ final class BundleForms {
                 section("Storage", Field.of("storage", "", OptionalEditor.of(RecordEditor.of(storage()), "storage",
                         context -> Optional.of(new Bundle.Storage(Optional.empty(), List.of()))))),
                 section("Meta attributes", Field.of("metaAttributes", "", KnownParameters.of("meta attribute",
-                        (owner, catalogue) -> OptionCatalogue.BUNDLE_META.all(), SetForms.sets()))),
+                        (_, _, _) -> OptionCatalogue.BUNDLE_META.all(), SetForms.sets()))),
                 section("Parameters", Field.of("instanceAttributes", "", SetForms.sets())),
                 ClusterForms.RAW));
     }

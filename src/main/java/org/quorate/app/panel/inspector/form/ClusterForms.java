@@ -45,6 +45,7 @@ import org.quorate.model.RemoteNodeEntry;
 import org.quorate.model.Replica;
 import org.quorate.model.Site;
 import org.quorate.model.Template;
+import org.quorate.model.Topology;
 import org.quorate.model.TypicalTimes;
 import org.quorate.model.Unmodelled;
 import org.quorate.model.Value;
@@ -119,15 +120,16 @@ final class ClusterForms {
         EditorType<List<NvSet>> parameters = KnownParameters.headed("parameter", KnownOptions::parameters, SetForms.sets(FENCE));
         return new Form<>(Primitive.class, List.of(
                 Form.general(NAME, AGENT),
-                sets("Parameters", "instanceAttributes", parameters).asParameters().when(record -> !isFenceDevice(record)),
+                sets("Parameters", "instanceAttributes", parameters).asParameters().when(ClusterForms::isNoFenceDevice),
                 sets("", "instanceAttributes", parameters).asParameters().when(ClusterForms::isFenceDevice),
                 section("Device power and network", Field.of("wiring", "", OptionalEditor.of(RecordEditor.of(wiring()), "power and network data",
                         context -> Optional.of(new Primitive.Wiring(Optional.empty(), Optional.empty(), Optional.empty()))))).when(ClusterForms::isFenceDevice),
                 section("Operations", Field.of("operationSet", "", SetForms.operations()))
                         .counting(record -> ((Primitive) record).operations().size()).folded(),
                 sets("Meta attributes", "metaAttributes", KnownParameters.of("meta attribute", KnownOptions::meta, SetForms.sets(META))).folded(),
-                sets("Utilization", "utilization", SetForms.sets("cpu", "memory", "hv_memory")).when(record -> !isFenceDevice(record)).folded(),
-                section("Typical times", Field.of("times", "", RecordEditor.of(times()))).when(record -> !isFenceDevice(record)).folded(),
+                sets("Utilization", "utilization", SetForms.sets("cpu", "memory", "hv_memory"))
+                        .when(ClusterForms::isNoFenceDevice).folded(),
+                section("Typical times", Field.of("times", "", RecordEditor.of(times()))).when(ClusterForms::isNoFenceDevice).folded(),
                 Form.advanced(
                         Field.of("template", "Resource template", Editors.naming(Codec.TEXT.optional(), "none", Suggestions::templates))
                                 .help("The resource inherits the template's agent, and every setting that the resource does not override"),
@@ -156,8 +158,12 @@ final class ClusterForms {
                 .counting(record -> ((List<?>) Components.get(record, component)).stream().mapToInt(set -> ((NvSet) set).pairs().size()).sum());
     }
 
-    private static boolean isFenceDevice(Record record) {
-        return record instanceof Primitive primitive && primitive.agent().isFenceAgent();
+    private static boolean isNoFenceDevice(Record record, Topology topology) {
+        return !isFenceDevice(record, topology);
+    }
+
+    private static boolean isFenceDevice(Record record, Topology topology) {
+        return record instanceof Primitive primitive && topology.isFenceDevice(primitive);
     }
 
     /// `ip=10.0.9.11`, one a line, without passwords
@@ -195,7 +201,7 @@ final class ClusterForms {
                 Form.general(NAME),
                 section("Members (in start order)", Field.of("members", "", Editors.names("member", Suggestions::primitives))),
                 sets("Meta attributes", "metaAttributes", KnownParameters.of("meta attribute",
-                        (owner, catalogue) -> OptionCatalogue.GROUP_META.all(), SetForms.sets(META))).folded(),
+                        (_, _, _) -> OptionCatalogue.GROUP_META.all(), SetForms.sets(META))).folded(),
                 Form.advanced(Field.of("description", "Description", Editors.optionalText("none")).help(DESCRIPTION),
                         Field.of("instanceAttributes", "Group parameters", SetForms.sets()).help("Parameters that the members inherit")).folded(),
                 RAW));
@@ -208,7 +214,7 @@ final class ClusterForms {
                         replica -> !replica.node().isBlank())))
                         .when(record -> record instanceof Clone clone && (clone.isPromotable() || !clone.replicas().isEmpty())),
                 sets("Clone meta attributes", "metaAttributes", KnownParameters.of("meta attribute",
-                        (owner, catalogue) -> OptionCatalogue.CLONE_META.all(), SetForms.sets())).folded(),
+                        (_, _, _) -> OptionCatalogue.CLONE_META.all(), SetForms.sets())).folded(),
                 Form.advanced(
                         Field.of("child", "Cloned resource", Editors.naming(Codec.required("A resource"), "", Suggestions::clonable)).help("Primitive or group to clone"),
                         Field.of("master", "", Controls.flag("Legacy <master> syntax")).help("Old syntax for a promotable clone. Pacemaker 3.0 does not support it."),

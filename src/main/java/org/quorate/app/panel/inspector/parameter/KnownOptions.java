@@ -18,6 +18,7 @@ import org.quorate.model.AgentName;
 import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
 import org.quorate.model.Template;
+import org.quorate.model.Topology;
 
 /// What is known of the parameters and meta attributes of an element.
 public final class KnownOptions {
@@ -32,14 +33,14 @@ public final class KnownOptions {
     private KnownOptions() {
     }
 
-    public static List<Parameter> parameters(Record owner, AgentCatalogue catalogue) {
+    public static List<Parameter> parameters(Record owner, Topology topology, AgentCatalogue catalogue) {
         Optional<AgentName> agent = switch (owner) {
             case Primitive primitive -> Optional.of(primitive.agent());
             case Template template -> Optional.of(template.agent());
             default -> Optional.empty();
         };
         List<Parameter> all = new ArrayList<>(agent.flatMap(catalogue::find).map(AgentMetadata::parameters).orElse(List.of()));
-        if (owner instanceof Primitive primitive && primitive.agent().isFenceAgent()) {
+        if (owner instanceof Primitive primitive && topology.isFenceDevice(primitive)) {
             all.removeIf(parameter -> NOT_SET_BY_HAND.contains(parameter.name()));
             all.addAll(OptionCatalogue.FENCE_DEVICE.all());
             all.replaceAll(parameter -> isNeeded(primitive, parameter.name()) ? parameter.asRequired() : parameter);
@@ -66,17 +67,17 @@ public final class KnownOptions {
                         .stream().anyMatch(need -> need.parameter().equals(name));
     }
 
-    public static List<Parameter> meta(Record owner, AgentCatalogue catalogue) {
-        return owner instanceof Primitive primitive && primitive.agent().isFenceAgent()
+    public static List<Parameter> meta(Record owner, Topology topology, AgentCatalogue catalogue) {
+        return owner instanceof Primitive primitive && topology.isFenceDevice(primitive)
                 ? OptionCatalogue.FENCE_META.all() : OptionCatalogue.PRIMITIVE_META.all();
     }
 
-    public static List<Parameter> ofCluster(Record owner, AgentCatalogue catalogue) {
+    public static List<Parameter> ofCluster(Record owner, Topology topology, AgentCatalogue catalogue) {
         return OptionCatalogue.CLUSTER_PROPERTIES.all().stream().filter(property -> !WRITTEN_BY_PACEMAKER.contains(property.name())).toList();
     }
 
     /// Meta attributes that make sense for more than one resource.
-    public static List<Parameter> ofAllResources(Record owner, AgentCatalogue catalogue) {
+    public static List<Parameter> ofAllResources(Record owner, Topology topology, AgentCatalogue catalogue) {
         return OptionCatalogue.PRIMITIVE_META.all().stream().filter(attribute -> !attribute.name().startsWith("remote-")
                 && !attribute.name().equals("container-attribute-target")).toList();
     }
@@ -84,7 +85,7 @@ public final class KnownOptions {
     /// What an operation's meta attributes and the defaults of operations may say; the rest counts on the operation alone.
     ///
     /// Source: Pacemaker 2.1.5 lib/pengine/pe_actions.c, unpack_operation, and Pacemaker Explained, "Operation Defaults"
-    public static List<Parameter> ofOperations(Record owner, AgentCatalogue catalogue) {
+    public static List<Parameter> ofOperations(Record owner, Topology topology, AgentCatalogue catalogue) {
         return OptionCatalogue.OPERATION.all().stream().filter(option -> !ON_OPERATIONS_ONLY.contains(option.name())).toList();
     }
 }

@@ -38,6 +38,7 @@ import org.quorate.model.Cluster;
 import org.quorate.model.Nv;
 import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
+import org.quorate.model.Topology;
 import org.quorate.model.Value;
 
 /// Edits what may be known of a list of sets: a typed field for each value of the first set that always applies, and for
@@ -63,7 +64,7 @@ public final class KnownParameters implements WideEditor<List<NvSet>> {
     @FunctionalInterface
     public interface Known {
 
-        List<Parameter> of(Record owner, AgentCatalogue catalogue);
+        List<Parameter> of(Record owner, Topology topology, AgentCatalogue catalogue);
     }
 
     private KnownParameters(String word, Known known, boolean headed, EditorType<List<NvSet>> setsType, FormContext context,
@@ -138,7 +139,7 @@ public final class KnownParameters implements WideEditor<List<NvSet>> {
         Map<Parameter, Editor<Optional<Value>>> kept = new LinkedHashMap<>(editors);
         editors.clear();
         boolean divided = headed && !owners.isEmpty() && owners.getFirst() instanceof Primitive primitive
-                && primitive.agent().isFenceAgent();
+                && context.topology().get().isFenceDevice(primitive);
         List<Region> sections = new ArrayList<>();
         for (Section section : divided ? EnumSet.range(Section.TARGETS, Section.BEHAVIOUR) : EnumSet.of(Section.PLAIN)) {
             List<Parameter> here = shown.stream().filter(each -> !divided || Section.ofFenceParameter(each.name()) == section).toList();
@@ -205,7 +206,8 @@ public final class KnownParameters implements WideEditor<List<NvSet>> {
 
     /// what all of the owners can have
     private List<Parameter> known() {
-        List<List<Parameter>> ofEach = owners.stream().map(owner -> known.of(owner, context.agents().get())).distinct().toList();
+        List<List<Parameter>> ofEach = owners.stream().map(owner -> known.of(owner, context.topology().get(), context.agents().get()))
+                .distinct().toList();
         return ofEach.stream().limit(1).flatMap(List::stream)
                 .filter(parameter -> ofEach.size() == 1 || ofEach.stream().allMatch(each -> each.stream().anyMatch(other -> other.name().equals(parameter.name())))).toList();
     }

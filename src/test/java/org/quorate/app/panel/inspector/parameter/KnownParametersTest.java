@@ -128,7 +128,7 @@ class KnownParametersTest {
 
     @Test
     void aParameterIsFoundByItsNameFirstAndByWhatItDoes() {
-        List<Parameter> known = KnownOptions.parameters(primitive("stonith:fence_ipmilan"), AgentCatalogue.bundled());
+        List<Parameter> known = KnownOptions.parameters(primitive("stonith:fence_ipmilan"), Topology.EMPTY, AgentCatalogue.bundled());
         assertThat(ParameterSearch.matching(known, "delay")).extracting(Parameter::name).startsWith("delay").contains("pcmk_delay_max");
         assertThat(ParameterSearch.matching(known, "longest random")).extracting(Parameter::name).containsExactly("pcmk_delay_max");
     }
@@ -142,7 +142,8 @@ class KnownParametersTest {
     }
 
     private static List<String> required(Primitive primitive) {
-        return KnownOptions.parameters(primitive, AgentCatalogue.bundled()).stream().filter(Parameter::required).map(Parameter::name).toList();
+        return KnownOptions.parameters(primitive, Topology.EMPTY, AgentCatalogue.bundled()).stream()
+                .filter(Parameter::required).map(Parameter::name).toList();
     }
 
     @Test
