@@ -46,6 +46,8 @@ final class NewConfiguration {
                         Foreign.NONE))));
             }
             case Primitive primitive when primitive.template().isPresent() -> Verdict.refused(primitive.name() + " already uses the template " + primitive.template().get());
+            case Primitive primitive when draft.topology().isRemoteConnection(primitive) ->
+                    Verdict.refused("Pacemaker creates no remote node for a connection that uses a template");
             case Primitive primitive -> Verdict.of(extracted(primitive));
             default -> Verdict.refused("Drop a template on a service or on the empty canvas");
         };

@@ -87,6 +87,14 @@ class ConfigurationTest {
     }
 
     @Test
+    void aRemoteConnectionGetsNoTemplate() {
+        Design remote = Designs.cluster().nodes(2).remote("edge").design();
+        Verdict verdict = PaletteDrop.of(remote, Facts.of(remote.topology()), PaletteItem.TEMPLATE, Optional.of(Designs.id("edge")));
+        assertThat(verdict.choices()).isEmpty();
+        assertThat(verdict.sentence()).isEqualTo("Pacemaker creates no remote node for a connection that uses a template");
+    }
+
+    @Test
     void aTagAndATicketAreForWhatTheyAreDroppedOn() {
         assertThat(last(after(design, drop(PaletteItem.TAG, "web")), Tag.class).references()).containsExactly("web");
         TicketConstraint ticket = last(after(design, drop(PaletteItem.TICKET, "ip")), TicketConstraint.class);
