@@ -7,7 +7,6 @@ import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nam
 import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
-import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -54,61 +53,67 @@ import org.quorate.rules.Checker;
 @AnalyzeClasses(packages = "org.quorate", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
 
+    /// Each other top-level package is a layer of its own.
+    private static final Map<String, String> LAYER_OF_PACKAGE = Map.of("platform", "text", "address", "text",
+            "cib", "formats", "corosync", "formats", "designfile", "formats", "importing", "formats");
+
+    /// The layers that each layer may use. `cli` and `app` may use all of these.
+    private static final Map<String, Set<String>> LAYERS = Map.ofEntries(
+            entry("text", Set.of()),
+            entry("model", Set.of("text")),
+            entry("finding", Set.of("text", "model")),
+            entry("agents", Set.of("text", "model")),
+            entry("fencing", Set.of("text", "model", "agents")),
+            entry("formats", Set.of("text", "model", "fencing", "finding", "agents")),
+            entry("analysis", Set.of("text", "model", "fencing", "finding", "agents")),
+            entry("simulate", Set.of("text", "model", "fencing", "finding", "agents", "analysis", "formats")),
+            entry("compose", Set.of("text", "model", "fencing", "finding", "agents", "analysis", "simulate")),
+            entry("spreadsheet", Set.of("text", "model", "fencing", "finding", "agents", "formats", "analysis", "compose")),
+            entry("template", Set.of("text", "model", "fencing", "agents")),
+            entry("blueprint", Set.of("text", "model", "fencing", "finding", "formats", "analysis", "simulate")),
+            entry("rules", Set.of("text", "model", "fencing", "finding", "agents", "analysis", "simulate", "compose")),
+            entry("profile", Set.of("text", "model", "fencing", "finding", "agents", "formats", "analysis", "rules")),
+            entry("layout", Set.of("text", "model", "fencing", "finding", "analysis", "simulate")),
+            entry("drawing", Set.of("text", "model", "fencing", "finding", "agents", "analysis", "simulate", "layout")),
+            entry("export", Set.of("text", "model", "fencing", "finding", "agents", "formats", "analysis", "simulate", "layout",
+                    "drawing", "spreadsheet")),
+            entry("diff", Set.of("text", "model", "fencing", "finding", "agents", "formats", "analysis", "simulate", "rules", "export")),
+            entry("advice", Set.of("text", "model", "fencing", "finding", "agents", "analysis", "simulate", "compose", "rules", "export",
+                    "diff")),
+            entry("report", Set.of("text", "model", "fencing", "finding", "agents", "analysis", "simulate", "rules", "export", "diff",
+                    "advice")),
+            entry("lesson", Set.of("text", "model", "fencing", "finding", "agents", "formats", "analysis", "simulate", "template",
+                    "rules", "profile")),
+            entry("lab", Set.of("text", "model", "fencing", "finding", "agents", "formats", "analysis", "simulate", "export")));
+
+    /// ArchUnit's `layeredArchitecture` says the same, but matches each dependency against the patterns of all layers, which takes a minute.
     @ArchTest
-    static final ArchRule LAYERS = layeredArchitecture().consideringOnlyDependenciesInLayers().withOptionalLayers(true)
-            .layer("text").definedBy("org.quorate.text..", "org.quorate.platform..", "org.quorate.address..")
-            .layer("model").definedBy("org.quorate.model..")
-            .layer("finding").definedBy("org.quorate.finding..")
-            .layer("agents").definedBy("org.quorate.agents..")
-            .layer("fencing").definedBy("org.quorate.fencing..")
-            .layer("formats").definedBy("org.quorate.cib..", "org.quorate.corosync..", "org.quorate.designfile..", "org.quorate.importing..")
-            .layer("analysis").definedBy("org.quorate.analysis..")
-            .layer("simulate").definedBy("org.quorate.simulate..")
-            .layer("compose").definedBy("org.quorate.compose..")
-            .layer("spreadsheet").definedBy("org.quorate.spreadsheet..")
-            .layer("template").definedBy("org.quorate.template..")
-            .layer("blueprint").definedBy("org.quorate.blueprint..")
-            .layer("rules").definedBy("org.quorate.rules..")
-            .layer("profile").definedBy("org.quorate.profile..")
-            .layer("layout").definedBy("org.quorate.layout..")
-            .layer("drawing").definedBy("org.quorate.drawing..")
-            .layer("export").definedBy("org.quorate.export..")
-            .layer("diff").definedBy("org.quorate.diff..")
-            .layer("advice").definedBy("org.quorate.advice..")
-            .layer("report").definedBy("org.quorate.report..")
-            .layer("lesson").definedBy("org.quorate.lesson..")
-            .layer("lab").definedBy("org.quorate.lab..")
-            .layer("cli").definedBy("org.quorate.cli..")
-            .layer("app").definedBy("org.quorate.app..")
-            .layer("start").definedBy("org.quorate")
-            .whereLayer("text").mayNotAccessAnyLayer()
-            .whereLayer("model").mayOnlyAccessLayers("text")
-            .whereLayer("finding").mayOnlyAccessLayers("text", "model")
-            .whereLayer("agents").mayOnlyAccessLayers("text", "model")
-            .whereLayer("fencing").mayOnlyAccessLayers("text", "model", "agents")
-            .whereLayer("formats").mayOnlyAccessLayers("text", "model", "fencing", "finding", "agents")
-            .whereLayer("analysis").mayOnlyAccessLayers("text", "model", "fencing", "finding", "agents")
-            .whereLayer("simulate").mayOnlyAccessLayers("text", "model", "fencing", "finding", "agents", "analysis", "formats")
-            .whereLayer("compose").mayOnlyAccessLayers("text", "model", "fencing", "finding", "agents", "analysis", "simulate")
-            .whereLayer("spreadsheet").mayOnlyAccessLayers("text", "model", "fencing", "finding", "agents", "formats", "analysis", "compose")
-            .whereLayer("template").mayOnlyAccessLayers("text", "model", "fencing", "agents")
-            .whereLayer("blueprint").mayOnlyAccessLayers("text", "model", "fencing", "finding", "formats", "analysis", "simulate")
-            .whereLayer("rules").mayOnlyAccessLayers("text", "model", "fencing", "finding", "agents", "analysis", "simulate", "compose")
-            .whereLayer("profile").mayOnlyAccessLayers("text", "model", "fencing", "finding", "agents", "formats", "analysis", "rules")
-            .whereLayer("layout").mayOnlyAccessLayers("text", "model", "fencing", "finding", "analysis", "simulate")
-            .whereLayer("drawing").mayOnlyAccessLayers("text", "model", "fencing", "finding", "agents", "analysis", "simulate", "layout")
-            .whereLayer("export").mayOnlyAccessLayers("text", "model", "fencing", "finding", "agents", "formats", "analysis", "simulate", "layout", "drawing",
-                    "spreadsheet")
-            .whereLayer("diff").mayOnlyAccessLayers("text", "model", "fencing", "finding", "agents", "formats", "analysis", "simulate", "rules", "export")
-            .whereLayer("advice").mayOnlyAccessLayers("text", "model", "fencing", "finding", "agents", "analysis", "simulate", "compose", "rules",
-                    "export", "diff")
-            .whereLayer("report").mayOnlyAccessLayers("text", "model", "fencing", "finding", "agents", "analysis", "simulate", "rules", "export", "diff",
-                    "advice")
-            .whereLayer("lesson").mayOnlyAccessLayers("text", "model", "fencing", "finding", "agents", "formats", "analysis",
-                    "simulate", "template", "rules", "profile")
-            .whereLayer("lab").mayOnlyAccessLayers("text", "model", "fencing", "finding", "agents", "formats", "analysis", "simulate", "export")
-            .whereLayer("app").mayNotBeAccessedByAnyLayer()
-            .whereLayer("cli").mayOnlyBeAccessedByLayers("start");
+    static void eachLayerUsesOnlyThoseBelowIt(JavaClasses classes) {
+        Set<String> forbidden = new TreeSet<>();
+        for (JavaClass user : classes) {
+            String layer = layerOf(user);
+            for (Dependency dependency : user.getDirectDependenciesFromSelf()) {
+                JavaClass used = dependency.getTargetClass().getBaseComponentType();
+                if (used.getName().startsWith("org.quorate.") && !mayUseLayer(layer, layerOf(used))) {
+                    forbidden.add(dependency.getDescription());
+                }
+            }
+        }
+        assertThat(forbidden).as("uses that LAYERS does not allow").isEmpty();
+    }
+
+    private static String layerOf(JavaClass type) {
+        String[] parts = type.getPackageName().split("\\.");
+        return parts.length == 2 ? "start" : LAYER_OF_PACKAGE.getOrDefault(parts[2], parts[2]);
+    }
+
+    private static boolean mayUseLayer(String user, String used) {
+        return user.equals(used) || switch (user) {
+            case "start" -> !used.equals("app");
+            case "cli", "app" -> LAYERS.containsKey(used);
+            default -> LAYERS.getOrDefault(user, Set.of()).contains(used);
+        };
+    }
 
     @ArchTest
     static final ArchRule THE_LAB_READS_NO_PREDICTION = noClasses().that().resideInAPackage("org.quorate.lab")
