@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.quorate.app.mode.Mode;
@@ -58,6 +59,7 @@ class LegibleWindowLawTest {
     }
 
     @Test
+    @Tag("full")
     void farm(TestWindow window) throws Exception {
         ScreenWalk walk = begin(window, "farm");
         walkDesign(open(window, walk, "src/test/resources/cases/canvas/farm.yaml"));

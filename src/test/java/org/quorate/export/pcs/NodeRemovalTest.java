@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -107,6 +108,7 @@ class NodeRemovalTest {
         assertRemoved(node);
     }
 
+    @Tag("full")
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 5, 6})
     void aNewScriptFinishesTheRemovalOfAClusterNode(int steps) throws IOException {
@@ -119,6 +121,7 @@ class NodeRemovalTest {
         }
     }
 
+    @Tag("full")
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4})
     void aNewScriptFinishesTheRemovalOfARemoteNode(int steps) throws IOException {
