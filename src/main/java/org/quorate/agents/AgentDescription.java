@@ -69,7 +69,7 @@ public final class AgentDescription {
     }
 
     /// Whether a statement says what a parameter means.
-    boolean mentions(String parameter) {
+    public boolean mentions(String parameter) {
         return all().anyMatch(statement -> statement.mentions(parameter));
     }
 

@@ -1,10 +1,11 @@
 package org.quorate.cib;
 
-import java.util.ArrayList;
+import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
 import javax.xml.xpath.XPathConstants;
@@ -20,7 +21,7 @@ import org.w3c.dom.NodeList;
 public final class XmlSelection {
 
     private final Document document;
-    private final IdentityHashMap<Node, Integer> positions = new IdentityHashMap<>();
+    private final IdentityHashMap<Node, XmlElement> sources = new IdentityHashMap<>();
 
     public XmlSelection(XmlElement configuration) {
         try {
@@ -29,19 +30,24 @@ public final class XmlSelection {
             throw new IllegalStateException(impossible);
         }
         document.setStrictErrorChecking(false);
-        add(new XmlElement("cib", Map.of(), List.of(configuration)), document);
+        XmlElement cib = new XmlElement("cib", Map.of(), List.of(configuration));
+        sources.put(document, cib);
+        add(cib, document);
     }
 
-    /// Returns the positions of the selected elements in document order. Empty if the XPath cannot be evaluated.
-    public Optional<List<Integer>> of(String xpath) {
+    /// Returns the selected elements and all inside them, by identity. Empty if the XPath cannot be evaluated.
+    public Optional<Set<XmlElement>> coveredBy(String xpath) {
         try {
             NodeList nodes = (NodeList) XPathFactory.newDefaultInstance().newXPath().evaluate(xpath, document, XPathConstants.NODESET);
-            List<Integer> selected = new ArrayList<>();
+            Set<XmlElement> covered = Collections.newSetFromMap(new IdentityHashMap<>());
             for (int i = 0; i < nodes.getLength(); i++) {
                 Node node = nodes.item(i);
-                selected.add(positions.getOrDefault(node instanceof Attr attribute ? attribute.getOwnerElement() : node, -1));
+                XmlElement selected = sources.get(node instanceof Attr attribute ? attribute.getOwnerElement() : node);
+                if (selected != null) {
+                    selected.all().forEach(covered::add);
+                }
             }
-            return Optional.of(selected);
+            return Optional.of(covered);
         } catch (XPathExpressionException invalid) {
             return Optional.empty();
         }
@@ -50,7 +56,7 @@ public final class XmlSelection {
     private void add(XmlElement source, Node parent) {
         Element element = document.createElement(source.name());
         source.attributes().forEach(element::setAttribute);
-        positions.put(element, positions.size());
+        sources.put(element, source);
         parent.appendChild(element);
         source.children().forEach(child -> add(child, element));
     }

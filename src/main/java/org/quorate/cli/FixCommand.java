@@ -181,8 +181,9 @@ final class FixCommand implements Callable<Integer> {
                     .formatted(finding.rule(), finding.fixes().stream().map(Fix::label).collect(Collectors.joining("; or: ")))));
             return;
         }
-        streams.notes().println(Terminal.line("The fix for %s was not applied; use --ask to apply it anyway: %s"
-                .formatted(finding.rule(), finding.fixes().getFirst().label())));
+        String anyway = prices.getFirst().kind() == Price.Kind.REFUSED ? "" : "; use --ask to apply it anyway";
+        streams.notes().println(Terminal.line("The fix for %s was not applied%s: %s"
+                .formatted(finding.rule(), anyway, finding.fixes().getFirst().label())));
         prices.forEach(price -> streams.notes().println("  " + Terminal.line(price.line())));
     }
 

@@ -9,6 +9,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.cli.output.Streams;
 import org.quorate.cli.output.Terminal;
 import org.quorate.compose.Verdict;
+import org.quorate.compose.consequences.RefusedEdit;
 import org.quorate.compose.naming.Naming;
 import org.quorate.finding.Similar;
 import org.quorate.finding.UnusableFileException;
@@ -61,11 +62,19 @@ final class RenameCommand implements Callable<Integer> {
         if (file.comments().text().isEmpty()) {
             throw DesignFiles.noDesign(file.name());
         }
-        Edit edit = file.editPath().completed(edit(file.design()), file.design());
+        Edit edit = completed(file);
         files.write(output == null ? input : output, file.with(edit.apply(file.design())));
         streams.err().println(Terminal.line("Renamed " + old + " to " + name + "."));
-        Assumed.said(edit.assumed()).map(Terminal::line).ifPresent(streams.err()::println);
+        Assumed.inFull(edit.assumed()).map(Terminal::line).ifPresent(streams.err()::println);
         return ExitCode.FINE;
+    }
+
+    private Edit completed(DesignFiles.Named file) throws Refusal {
+        try {
+            return file.editPath().completed(edit(file.design()), file.design());
+        } catch (RefusedEdit refused) {
+            throw new Refusal(refused.reason());
+        }
     }
 
     private Edit edit(Design design) throws Refusal {

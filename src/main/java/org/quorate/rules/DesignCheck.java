@@ -22,6 +22,7 @@ import org.quorate.model.edit.EditPath;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.Requirements;
 import org.quorate.simulate.safety.CheckedDesign;
+import org.quorate.simulate.safety.Price;
 
 /// Checks one design for the commands, the window, the report and the guard of changes. Rules and goals are computed on demand, each
 /// once, so a caller can ask in stages. Safe for several threads.
@@ -124,6 +125,16 @@ public final class DesignCheck implements CheckedDesign {
             return editPath().completed(edit, design);
         } catch (RefusedEdit _) {
             return Edit.of(edit.label(), unchanged -> unchanged);
+        }
+    }
+
+    @Override
+    public Optional<Price> refusal(Edit edit) {
+        try {
+            editPath().completed(edit, design);
+            return Optional.empty();
+        } catch (RefusedEdit refused) {
+            return Optional.of(new Price(Price.Kind.REFUSED, refused.reason(), Optional.empty(), Optional.empty()));
         }
     }
 

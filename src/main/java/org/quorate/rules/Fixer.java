@@ -118,9 +118,11 @@ public final class Fixer {
         private void decide(Finding finding) {
             Map<Fix, CheckedDesign> tried = new IdentityHashMap<>();
             Function<Fix, CheckedDesign> result = fix -> tried.computeIfAbsent(fix, _ -> current.after(fix.edit()));
-            Optional<Fix> chosen = decision.on(finding, fix -> ChangeGuard.ofFix(finding, current, result.apply(fix)).prices());
+            Optional<Fix> chosen = decision.on(finding, fix -> current.refusal(fix.edit()).map(List::of)
+                    .orElseGet(() -> ChangeGuard.ofFix(finding, current, result.apply(fix)).prices()));
             Optional<CheckedDesign> changed = chosen.map(result).filter(after -> !after.design().equals(current.design()));
             if (changed.isEmpty()) {
+                chosen.flatMap(fix -> current.refusal(fix.edit())).ifPresent(refusal -> unsafe.put(finding.id(), List.of(refusal)));
                 return;
             }
             List<Price> prices = guard.map(each -> each.of(finding, current, changed.get()).prices()).orElse(List.of());

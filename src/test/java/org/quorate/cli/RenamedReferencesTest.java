@@ -132,6 +132,29 @@ class RenamedReferencesTest {
         assertRefused("constraints: [{unmodelled: odd, xml: \"" + xml + "\"}]", "node1", "lion", "preserved XML");
     }
 
+    @Test
+    void aParameterOfUnknownMeaningThatContainsTheNodeIsNamed() throws IOException {
+        String resource = "- {primitive: a, agent: 'ocf:x:y', parameters: {peers: 'node2,node1:7', other: node10, password: node1}}";
+
+        Answer answer = Answer.to("rename", design(resource).toString(), "node1", "lion");
+
+        assertThat(answer.code()).isZero();
+        assertThat(answer.err().replaceAll("\\s+", " ")).contains("peers of a still contains node1").doesNotContain("other", "password");
+    }
+
+    @Test
+    void aFixThatRenamesIsRefusedLikeARename() throws IOException {
+        Path file = design("""
+                - {primitive: oak, agent: "ocf:heartbeat:VirtualDomain", meta: {remote-node: oak}}
+                  constraints: [{location: l, pattern: "^vm-", node: node2, score: -INFINITY}]""");
+        String before = Files.readString(file);
+
+        Answer answer = Answer.to("fix", file.toString(), "REM-01");
+
+        assertThat((answer.out() + answer.err()).replaceAll("\\s+", " ")).contains("REM-01 was not applied:", "pattern ^vm- in");
+        assertThat(file).hasContent(before);
+    }
+
     private void assertRefused(String line, String old, String name, String expected) throws IOException {
         Path file = design(line);
         String before = Files.readString(file);

@@ -169,7 +169,9 @@ public final class EditCommands {
         List<ElementId> ids = List.copyOf(selection.ids());
         copy();
         commentsAtCut = comments.get();
-        session.commit(Edit.remove("Cut " + Deletion.of(before, ids).what(), List.copyOf(Contents.with(before, ids))));
+        if (!session.commit(Edit.remove("Cut " + Deletion.of(before, ids).what(), List.copyOf(Contents.with(before, ids))))) {
+            return;
+        }
         Cut cut = new Cut(ids, before, session.design());
         clipboard.wasCut(cut);
         unpasted.add(cut);
@@ -265,9 +267,10 @@ public final class EditCommands {
         if (impact.isEmpty()) {
             return;
         }
+        Design before = session.design();
         OwnStep done = OwnStep.commit(session, impact.get().edit());
         List<String> effects = impact.get().effects(session.design(), session.facts());
-        if (!effects.isEmpty()) {
+        if (!effects.isEmpty() && !session.isAt(before)) {
             Map<String, Runnable> answers = new LinkedHashMap<>();
             answers.put("Undo", done::takeBack);
             answers.put("OK", () -> { });

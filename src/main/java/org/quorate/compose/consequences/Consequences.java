@@ -8,6 +8,7 @@ import org.quorate.compose.RemotePlatforms;
 import org.quorate.compose.addresses.UnitAddresses;
 import org.quorate.compose.drop.NeededType;
 import org.quorate.compose.naming.GeneratedValues;
+import org.quorate.compose.naming.NameChanges;
 import org.quorate.compose.naming.Naming;
 import org.quorate.compose.services.AgentPaths;
 import org.quorate.model.Constraint;
@@ -37,7 +38,7 @@ public final class Consequences {
     ///
     /// @param isNew      whether an object cannot be deployed yet, so that the values derived from its name may change
     /// @param shortForms adds what follows from the short forms of the design's file, such as a fence device for each host
-    /// @throws RefusedEdit if the addresses of a network do not fit into its new subnet
+    /// @throws RefusedEdit if the addresses of a network do not fit into its new subnet, or if a reference cannot keep its meaning
     public static Edit added(Edit edit, Design before, Predicate<ElementId> isNew, UnaryOperator<Edit> shortForms) {
         Design edited = edit.apply(before);
         Edit done = new Edit(edit.label(), edit.mergeKey(), _ -> edited, edit.assumed());
@@ -53,7 +54,17 @@ public final class Consequences {
         Design followed = completed.apply(before);
         Edit linked = new Edit(edit.label(), edit.mergeKey(), _ -> followed, moved.assumed()).then(NewLinks.added(before, followed))
                 .then(PeerStorage.added(before.topology(), followed.topology()));
-        return shortForms.apply(GeneratedValues.followingInNew(before, linked, isNew));
+        return unlessBroken(shortForms.apply(GeneratedValues.followingInNew(before, linked, isNew)), before);
+    }
+
+    private static Edit unlessBroken(Edit edit, Design before) {
+        Edit whole = edit.precomputed(before);
+        Optional<NameChanges> names = NameChanges.between(before.topology(), whole.apply(before).topology());
+        Optional<String> objection = names.flatMap(changes -> changes.objection("This edit"));
+        if (objection.isPresent()) {
+            throw new RefusedEdit(objection.get() + ".");
+        }
+        return whole.assuming(names.map(NameChanges::keptParameters).orElse(List.of()));
     }
 
     /// Adds only the type and paths that an agent needs. An edit that creates services from agent names needs this, and a copy does not.

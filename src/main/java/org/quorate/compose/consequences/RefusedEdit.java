@@ -8,4 +8,8 @@ public final class RefusedEdit extends IllegalArgumentException {
     RefusedEdit(String reason) {
         super(reason);
     }
+
+    public String reason() {
+        return String.valueOf(getMessage());
+    }
 }

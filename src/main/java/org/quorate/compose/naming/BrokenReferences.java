@@ -9,7 +9,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.nodes.Node;
+import org.quorate.analysis.work.Lazy;
+import org.quorate.compose.naming.NameChanges.Renamed;
 import org.quorate.model.AclRole;
 import org.quorate.model.CibRule;
 import org.quorate.model.ClusterElement;
@@ -24,44 +25,51 @@ import org.quorate.model.Primitive;
 import org.quorate.model.ResourcePattern;
 import org.quorate.model.Term;
 import org.quorate.model.Unmodelled;
+import org.quorate.simulate.ids.AclCoverage;
 import org.quorate.simulate.ids.ExportedIds;
+import org.quorate.text.Count;
+import org.quorate.text.Names;
 
-/// Finds the references whose meaning a rename changes, because they cannot be rewritten.
+/// Finds the references whose meaning a rename or a deletion changes, because they cannot be rewritten.
 ///
 /// A rename changes only texts, so the parts of an object before and after it correspond one to one.
 final class BrokenReferences {
 
     private static final Set<String> ORDERINGS = Set.of("lt", "lte", "gt", "gte");
+    private static final int NAMED = 3;
 
     private final Facts before;
     private final Facts after;
-    private final List<NamePair> nodes = new ArrayList<>();
-    /// The resources that an `rsc-pattern` is matched against.
-    private final List<NamePair> topLevel = new ArrayList<>();
+    private final List<Renamed> nodes;
+    /// The renamed resources that an `rsc-pattern` is matched against.
+    private final List<Renamed> topLevel = new ArrayList<>();
+    /// The old names of all that is renamed.
     private final Set<String> oldNames = new HashSet<>();
     /// The node attributes that agents no longer set, because they are named after their resources.
     private final Set<String> oldAttributes = new HashSet<>();
 
-    private record NamePair(String old, String now) {
-    }
-
-    BrokenReferences(Facts before, Facts after) {
-        this.before = before;
-        this.after = after;
-        List<Node> oldNodes = before.nodes().all();
-        List<Node> newNodes = after.nodes().all();
-        for (int i = 0; oldNodes.size() == newNodes.size() && i < oldNodes.size(); i++) {
-            nodes.add(new NamePair(oldNodes.get(i).name(), newNodes.get(i).name()));
-        }
-        nodes.stream().filter(node -> !node.old().equals(node.now())).forEach(node -> oldNames.add(node.old()));
-        before.resources().topLevel().forEach(resource -> topLevel.add(new NamePair(resource.name(), now(resource).name())));
+    BrokenReferences(NameChanges changes) {
+        before = changes.before();
+        after = changes.after();
+        nodes = changes.nodes();
+        nodes.forEach(node -> oldNames.add(node.old()));
+        before.resources().topLevel().filter(this::isRenamed)
+                .forEach(resource -> topLevel.add(new Renamed(resource.name(), now(resource).name())));
         for (ClusterElement old : before.asWritten().all(ClusterElement.class).toList()) {
-            if (!(old instanceof Unmodelled) && !now(old).name().equals(old.name())) {
+            if (!(old instanceof Unmodelled) && isRenamed(old)) {
                 oldNames.add(old.name());
                 oldAttributes.addAll(attributesSetBy(before, old.id()));
                 oldAttributes.removeAll(attributesSetBy(after, old.id()));
             }
         }
+    }
+
+    private boolean isRenamed(Element old) {
+        return !now(old).name().equals(old.name());
+    }
+
+    private <E extends Element> List<E> surviving(Class<E> type) {
+        return before.asWritten().all(type).filter(old -> after.asWritten().find(old.id(), type).isPresent()).toList();
     }
 
     private Element now(Element old) {
@@ -72,8 +80,19 @@ final class BrokenReferences {
         return facts.topology().find(id, Primitive.class).map(resource -> facts.agent(resource).attributes().keySet()).orElse(Set.of());
     }
 
+    Optional<String> objection(String edit) {
+        Optional<String> taken = takenId();
+        if (taken.isPresent()) {
+            return taken.map(Naming::inUse);
+        }
+        List<String> broken = Stream.of(inRenamed(), inXpaths(), dangling()).flatMap(List::stream).distinct().toList();
+        String references = Count.form(broken.size(), "that reference", "those references");
+        return broken.isEmpty() ? Optional.empty()
+                : Optional.of("%s would change the meaning of %s. Edit %s first".formatted(edit, Names.listed(broken, NAMED), references));
+    }
+
     /// Returns an id that only the renamed design has twice.
-    Optional<String> takenId() {
+    private Optional<String> takenId() {
         return oldNames.isEmpty() ? Optional.empty() : duplicates(after).filter(id -> duplicates(before).noneMatch(id::equals)).findFirst();
     }
 
@@ -82,22 +101,28 @@ final class BrokenReferences {
     }
 
     /// Describes each reference, as in `the pattern ^db- in location constraint no-db`.
-    List<String> all() {
+    private List<String> inRenamed() {
         if (oldNames.isEmpty()) {
             return List.of();
         }
         List<String> broken = new ArrayList<>(inParts(before.asWritten().cluster(), after.asWritten().cluster(), Optional.empty()));
-        for (ClusterElement old : before.asWritten().all(ClusterElement.class).toList()) {
+        for (ClusterElement old : surviving(ClusterElement.class)) {
             broken.addAll(inParts(old, now(old), Optional.of(old.id())));
         }
-        before.topology().all(LocationConstraint.class).forEach(location -> inResourcePattern(location).ifPresent(broken::add));
-        broken.addAll(inXpaths());
+        before.topology().all(LocationConstraint.class).filter(location -> after.asWritten().elements().contains(location.id()))
+                .forEach(location -> inResourcePattern(location).ifPresent(broken::add));
+        return broken;
+    }
+
+    private List<String> dangling() {
+        List<String> broken = new ArrayList<>();
         for (ExportedIds.Use use : ExportedIds.of(after).dangling()) {
-            if (ExportedIds.of(before).dangling().stream().noneMatch(earlier -> earlier.id().equals(use.id()))) {
+            ExportedIds earlier = ExportedIds.of(before);
+            if (earlier.defines(use.id()) && earlier.dangling().stream().noneMatch(each -> each.id().equals(use.id()))) {
                 broken.add("the reference to " + use.id() + in(use.owner()));
             }
         }
-        return broken.stream().distinct().toList();
+        return broken;
     }
 
     private List<String> inParts(Object old, Object now, Optional<ElementId> owner) {
@@ -120,10 +145,10 @@ final class BrokenReferences {
             String text = "#uname " + was.operation() + " " + was.value().orElse("");
             return differs ? Optional.of("the expression " + text) : Optional.empty();
         }
-        if (old instanceof CibRule rule) {
+        if (now instanceof CibRule rule) {
             return rule.attributes().filter(oldAttributes::contains).findFirst().map(name -> "the node attribute " + name);
         }
-        return InnerIds.preservedXml(old).filter(this::refersToOldName).map(_ -> "the preserved XML");
+        return InnerIds.preservedXml(now).filter(this::refersToOldName).map(_ -> "the preserved XML");
     }
 
     private static boolean ordersNames(CibRule.NodeExpression expression) {
@@ -161,12 +186,12 @@ final class BrokenReferences {
 
     private List<String> inXpaths() {
         List<String> broken = new ArrayList<>();
-        for (AclRole role : before.asWritten().all(AclRole.class).toList()) {
+        Lazy<AclCoverage> coverage = new Lazy<>(() -> new AclCoverage(before, after));
+        for (AclRole role : surviving(AclRole.class)) {
             List<String> was = xpaths(role);
             List<String> is = xpaths((AclRole) now(role));
-            for (int i = 0; i < was.size(); i++) {
-                Optional<List<Integer>> selected = ExportedIds.of(before).selectedBy(was.get(i));
-                if (selected.isEmpty() || !selected.equals(ExportedIds.of(after).selectedBy(is.get(i)))) {
+            for (int i = 0; was.size() == is.size() && i < was.size(); i++) {
+                if (!coverage.get().isKept(was.get(i), is.get(i))) {
                     broken.add("the XPath " + was.get(i) + in(Optional.of(role.id())));
                 }
             }
@@ -179,7 +204,7 @@ final class BrokenReferences {
     }
 
     private String in(Optional<ElementId> owner) {
-        return owner.flatMap(before.asWritten()::find)
+        return owner.flatMap(id -> before.asWritten().find(id).or(() -> after.asWritten().find(id)))
                 .map(object -> " in %s %s".formatted(Term.of(object, before.asWritten()).one(), object.name()))
                 .orElse(" in the cluster's properties or defaults");
     }

@@ -33,8 +33,6 @@ import org.quorate.model.edit.Assumed;
 import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.Edit;
 import org.quorate.model.edit.Renaming;
-import org.quorate.text.Count;
-import org.quorate.text.Names;
 
 /// What it means to give an element another name. A machine and the node on it that have one name get the new one together:
 /// for the user they are one thing.
@@ -77,11 +75,11 @@ public final class Naming {
         Optional<Element> clash = design.topology().elements().stream()
                 .filter(other -> !together.contains(other.id()) && clashes(element, other, name)).findFirst();
         if (clash.isPresent()) {
-            return inUse(name);
+            return Verdict.refused(inUse(name));
         }
-        Edit renaming = edit(design, together, element.name(), name, asOne);
+        Edit renaming = edit(design, together, element.name(), name, asOne).precomputed(design);
         Edit completed = isDeployed ? renaming : GeneratedValues.following(design, withParents(design, renaming, element, name));
-        Edit whole = withConstraints(completed);
+        Edit whole = withConstraints(completed).precomputed(design);
         Design after = whole.apply(design);
         return unlessBroken(design, after, element.name(), name, whole.assuming(DomainFiles.kept(design, after)), id);
     }
@@ -92,20 +90,15 @@ public final class Naming {
         return unlessBroken(design, renaming.apply(design), old, name, renaming, vmResource);
     }
 
+    /// The path of edits would refuse the same, but only after the user has finished typing.
     private static Verdict unlessBroken(Design before, Design after, String old, String name, Edit renaming, ElementId id) {
-        BrokenReferences references = new BrokenReferences(Facts.of(before.topology()), Facts.of(after.topology()));
-        Optional<String> taken = references.takenId();
-        if (taken.isPresent()) {
-            return inUse(taken.get());
-        }
-        List<String> broken = references.all();
-        return broken.isEmpty() ? Verdict.of(new Offer(old + " is renamed to " + name, renaming, List.of(id)))
-                : Verdict.refused("Renaming %s to %s would change the meaning of %s. Edit %s first"
-                        .formatted(old, name, Names.listed(broken, 3), Count.form(broken.size(), "that reference", "those references")));
+        return NameChanges.between(before.topology(), after.topology())
+                .flatMap(changes -> changes.objection("Renaming " + old + " to " + name)).map(Verdict::refused)
+                .orElseGet(() -> Verdict.of(new Offer(old + " is renamed to " + name, renaming, List.of(id))));
     }
 
-    private static Verdict inUse(String name) {
-        return Verdict.refused("The name " + name + " is already in use");
+    static String inUse(String name) {
+        return "The name " + name + " is already in use";
     }
 
     /// `web-group` and `web-group-clone` are named after `web`.

@@ -61,6 +61,12 @@ public record Edit(String label, Optional<String> mergeKey, UnaryOperator<Design
         return new Edit(label, mergeKey, before -> completion.apply(before, apply(before)), assumed);
     }
 
+    /// The same edit, which computes its result for one design now and only once.
+    public Edit precomputed(Design known) {
+        Design result = apply(known);
+        return new Edit(label, mergeKey, design -> design == known ? result : apply(design), assumed);
+    }
+
     /// Both, as one step.
     public Edit then(Edit next) {
         return new Edit(label, mergeKey, design -> next.change.apply(change.apply(design)), assumed).assuming(next.assumed);

@@ -8,9 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.nodes.NodeIds;
-import org.quorate.analysis.work.Lazy;
 import org.quorate.cib.XmlElement;
-import org.quorate.cib.XmlSelection;
 import org.quorate.cib.outline.CibOutline;
 import org.quorate.model.ElementId;
 import org.quorate.model.Topology;
@@ -30,7 +28,6 @@ public final class ExportedIds {
             "rsc_order", List.of("first", "then"));
 
     private final CibOutline outline;
-    private final Lazy<XmlSelection> selection;
     private final Map<String, List<Use>> definitions = new LinkedHashMap<>();
     private final List<Use> references = new ArrayList<>();
 
@@ -47,7 +44,6 @@ public final class ExportedIds {
 
     private ExportedIds(Topology topology) {
         outline = CibOutline.of(topology, NodeIds.of(topology));
-        selection = new Lazy<>(() -> new XmlSelection(outline.configuration()));
         collect(outline.configuration(), Optional.empty());
     }
 
@@ -55,9 +51,12 @@ public final class ExportedIds {
         return facts.keep(ExportedIds.class, () -> new ExportedIds(facts.asWritten()));
     }
 
-    /// Returns the positions of the elements that an ACL's XPath selects. Empty if the XPath cannot be evaluated.
-    public Optional<List<Integer>> selectedBy(String xpath) {
-        return selection.get().of(xpath);
+    CibOutline outline() {
+        return outline;
+    }
+
+    public boolean defines(String id) {
+        return definitions.containsKey(id);
     }
 
     /// Returns the definitions of each id that has several.

@@ -1,6 +1,7 @@
 package org.quorate.simulate.safety;
 
 import java.util.List;
+import java.util.Optional;
 import org.quorate.analysis.Facts;
 import org.quorate.finding.Finding;
 import org.quorate.model.Design;
@@ -43,6 +44,9 @@ public interface CheckedDesign {
 
     /// Returns an edit of this design with its consequences. It changes nothing if they are refused.
     Edit completed(Edit edit);
+
+    /// Says why the path refuses an edit of this design.
+    Optional<Price> refusal(Edit edit);
 
     /// Returns the whole result of an edit.
     default CheckedDesign after(Edit edit) {

@@ -13,7 +13,7 @@ public record Price(Kind kind, String text, Optional<Finding> finding, Optional<
 
     public enum Kind {
         STOPPED_SERVICE, LOST_FENCING, REMOTE_WATCHDOG, WRONG_HOST, ERROR, WORSE_FAILURE, GOAL, SCENARIO, ERASED_FACT, CONDITION,
-        OUTDATED_SCENARIO, SLOWER_RECOVERY, NEW_PLACE, NEW_DEPENDENCY, MANAGED_AGAIN
+        OUTDATED_SCENARIO, SLOWER_RECOVERY, NEW_PLACE, NEW_DEPENDENCY, MANAGED_AGAIN, REFUSED
     }
 
     Price(Kind kind, String text) {
@@ -37,6 +37,7 @@ public record Price(Kind kind, String text, Optional<Finding> finding, Optional<
             case SLOWER_RECOVERY -> "Slower afterwards: ";
             case NEW_DEPENDENCY -> "New dependency: ";
             case MANAGED_AGAIN -> "Risk: ";
+            case REFUSED -> "Not possible: ";
             default -> "Unsafe: ";
         } + text;
     }

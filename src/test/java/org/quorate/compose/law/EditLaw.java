@@ -17,6 +17,8 @@ import java.util.stream.Collectors;
 import org.quorate.analysis.Facts;
 import org.quorate.compose.Offer;
 import org.quorate.compose.Verdict;
+import org.quorate.compose.consequences.Consequences;
+import org.quorate.compose.consequences.RefusedEdit;
 import org.quorate.compose.copying.Copying;
 import org.quorate.compose.naming.Naming;
 import org.quorate.model.ClusterElement;
@@ -120,7 +122,13 @@ final class EditLaw {
 
     /// Fence devices lose a deleted node from their targets.
     private void delete(Start start, Element element) {
-        Design after = Edit.remove("", List.of(element.id())).apply(start.design());
+        Design after;
+        try {
+            after = Consequences.PLAIN.completed(Edit.remove("", List.of(element.id())), start.design()).apply(start.design());
+        } catch (RefusedEdit _) {
+            count("deletions refused");
+            return;
+        }
         Set<String> announced = new HashSet<>();
         start.design().topology().elements().without(after.topology().elements().ids()).forEach(gone -> announced.add(gone.name()));
         Facts facts = Facts.of(start.design().topology());

@@ -45,6 +45,7 @@ class EditLawTest {
         assertHolds(law, "random");
         assertThat(law.counts()).containsEntry("designs", count);
         assertThat(law.counts().getOrDefault("renames refused", 0)).isLessThan(count);
+        assertThat(law.counts().getOrDefault("deletions refused", 0)).isLessThan(count / 2);
     }
 
     /// `-Dquorate.corpus.edited=N` takes only N CIBs.

@@ -122,8 +122,9 @@ final class ExportedCib {
 
     private static String xpath(Element permission) {
         String reference = permission.getAttribute("reference");
-        return reference.isEmpty() ? permission.getAttribute("xpath")
-                : "//*[@id='%s'][not(self::obj_ref or self::resource_ref)]/descendant-or-self::*".formatted(reference);
+        String selector = reference.isEmpty() ? permission.getAttribute("xpath")
+                : "//*[@id='%s'][not(self::obj_ref or self::resource_ref)]".formatted(reference);
+        return "(%s)/descendant-or-self::*".formatted(selector);
     }
 
     private String content(Element parent) {

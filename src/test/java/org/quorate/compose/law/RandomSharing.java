@@ -118,7 +118,8 @@ final class RandomSharing {
     }
 
     private String acls() {
-        String xpath = any(List.of("//primitive[@id='%s']", "//rsc_location[@rsc = '%s']", "//primitive[starts-with(@id,'%s')]"));
+        String xpath = any(List.of("//primitive[@id='%s']", "//rsc_location[@rsc = '%s']", "//primitive[starts-with(@id,'%s')]",
+                "//*[@id='%s' or @id='jobs']", "//resources/primitive[@id!='%s']"));
         return """
                 <acl_role id="operator">
                   <acl_permission id="by-xpath" kind="deny" xpath="%s"/>

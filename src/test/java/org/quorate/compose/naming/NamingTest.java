@@ -32,6 +32,14 @@ class NamingTest {
     private final Design room = Room.designs().location("web", "node1", "100").location("web", "guest1", "50").design();
 
     @Test
+    void aRenameIsComputedOnceForItsDesign() {
+        Design design = Designs.cluster().nodes(2).design();
+        Edit renaming = Naming.of(design, Designs.id("node1"), "lion").choices().getFirst().edit();
+
+        assertThat(renaming.apply(design)).isSameAs(renaming.apply(design));
+    }
+
+    @Test
     void a_host_and_the_node_on_it_that_have_one_name_get_the_new_one_together() {
         Design renamed = best(room, Naming.of(room, id("node1"), "alpha"));
         assertThat(renamed.topology().named(Host.class, "alpha")).isPresent();
