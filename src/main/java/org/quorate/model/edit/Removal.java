@@ -69,7 +69,9 @@ public final class Removal {
         Elements others = elements.without(gone);
         List<Element> primitives = others.of(Primitive.class).map(lost::droppedFrom).toList();
         Topology left = new Resolution(design.topology()).keptIn(design.topology().withElements(others.with(primitives)));
-        List<Element> rest = left.elements().stream().map(lost::droppedFrom).toList();
+        Elements done = Elements.of(primitives);
+        List<Element> rest = left.elements().stream()
+                .map(each -> done.find(each.id()).filter(each::equals).orElseGet(() -> lost.droppedFrom(each))).toList();
         Design after = design.withTopology(left.withElements(Elements.of(rest)).withCluster(lost.droppedFrom(left.cluster())))
                 .withDiagram(design.diagram().without(gone)).withScenarios(lost.kept(design.scenarios(), elements));
         return GoalReferences.removed(elements, TaskReferences.removed(elements, after));
