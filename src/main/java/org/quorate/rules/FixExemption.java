@@ -4,6 +4,7 @@ package org.quorate.rules;
 ///
 /// The fix of any other rule, also of a custom rule, is unsafe if it makes the loss or standby of a node worse, or lets a resource run
 /// where it could not. An exempt fix that is a choice stays a choice.
+/// No exemption covers two writers or concentrated services.
 public enum FixExemption {
     /// After a failure, a resource stays stopped where it could otherwise run twice, or without its data.
     PROTECTS_DATA,

@@ -78,8 +78,8 @@ public final class Fixer {
         ChangeGuard of(Finding finding, CheckedDesign before, CheckedDesign after);
     }
 
-    /// The designs around consecutive fixes of rules that are not exempt.
-    private record Stretch(CheckedDesign before, CheckedDesign after) {
+    /// The designs around consecutive fixes whose rules are all exempt, or all not.
+    private record Stretch(CheckedDesign before, CheckedDesign after, boolean isExempt) {
     }
 
     /// The state of one series of fixes.
@@ -130,9 +130,7 @@ public final class Fixer {
                 Fix fix = chosen.orElseThrow();
                 Fix whole = new Fix(fix.label(), current.completed(fix.edit()), fix.choice());
                 applied.add(Correction.of(checker.rules(), finding, whole, current, changed.get()));
-                if (!current.isExempt(finding)) {
-                    extendStretch(changed.get());
-                }
+                extendStretch(changed.get(), current.isExempt(finding));
                 current = changed.get();
                 mayRetry = !unsafe.isEmpty();
             } else {
@@ -140,13 +138,13 @@ public final class Fixer {
             }
         }
 
-        private void extendStretch(CheckedDesign changed) {
-            boolean continues = !stretches.isEmpty() && stretches.getLast().after().equals(current);
-            stretches.add(new Stretch(continues ? stretches.removeLast().before() : current, changed));
+        private void extendStretch(CheckedDesign changed, boolean isExempt) {
+            boolean continues = !stretches.isEmpty() && stretches.getLast().isExempt() == isExempt;
+            stretches.add(new Stretch(continues ? stretches.removeLast().before() : current, changed, isExempt));
         }
 
         boolean keepsPlacement() {
-            return stretches.stream().allMatch(stretch -> ChangeGuard.keepsPlacement(stretch.before(), stretch.after()));
+            return stretches.stream().allMatch(stretch -> ChangeGuard.keepsPlacement(stretch.before(), stretch.after(), stretch.isExempt()));
         }
 
         /// those that offer remedies, the one whose remedy settles most first; see [ActivatingFixes] for those that come last

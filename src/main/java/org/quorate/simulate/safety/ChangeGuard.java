@@ -40,14 +40,16 @@ public final class ChangeGuard {
         return ofFixWithoutFailures(before, after).comparingPlacement(finding, before, after);
     }
 
-    /// The same if [#keepsPlacement] is also asked for all that are not [exempt][CheckedDesign#isExempt].
+    /// The same if [#keepsPlacement] is also asked.
     public static ChangeGuard ofFixWithoutFailures(CheckedDesign before, CheckedDesign after) {
         return common(before, after, Set.of());
     }
 
     /// Whether no loss or standby of a node gets worse, no services are concentrated, and no resource can run where it could not.
-    public static boolean keepsPlacement(CheckedDesign before, CheckedDesign after) {
-        return PlacementChanges.between(before, after).isEmpty();
+    ///
+    /// @param isExempt see [CheckedDesign#isExempt]
+    public static boolean keepsPlacement(CheckedDesign before, CheckedDesign after, boolean isExempt) {
+        return PlacementChanges.between(before, after, isExempt).isEmpty();
     }
 
     public static boolean keepsGoals(CheckedDesign before, CheckedDesign after) {
@@ -109,7 +111,7 @@ public final class ChangeGuard {
     }
 
     private ChangeGuard comparingPlacement(Finding finding, CheckedDesign before, CheckedDesign after) {
-        return before.isExempt(finding) ? this : comparing(() -> PlacementChanges.between(before, after));
+        return comparing(() -> PlacementChanges.between(before, after, before.isExempt(finding)));
     }
 
     private ChangeGuard comparing(Supplier<List<Price>> comparison) {

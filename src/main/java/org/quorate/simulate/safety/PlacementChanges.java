@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.nodes.Node;
 import org.quorate.analysis.work.LongWork;
@@ -53,13 +54,25 @@ final class PlacementChanges {
     }
 
     /// Returns the first price of each kind.
-    static List<Price> between(CheckedDesign before, CheckedDesign after) {
-        List<Price> prices = new PlacementChanges(ComparedClusters.asConfigured(before, after).startable()).prices();
-        if (prices.isEmpty()) {
-            return ComparedClusters.resumed(before, after).map(resumed -> new PlacementChanges(resumed.startable()).prices()).orElse(
-                    prices);
+    ///
+    /// @param isExempt whether the fix is meant to change where resources can run
+    static List<Price> between(CheckedDesign before, CheckedDesign after, boolean isExempt) {
+        Function<ComparedClusters, List<Price>> pricesOf = clusters -> {
+            PlacementChanges changes = new PlacementChanges(clusters.startable());
+            return isExempt ? changes.pricesOfAnyFix() : changes.prices();
+        };
+        List<Price> prices = pricesOf.apply(ComparedClusters.asConfigured(before, after));
+        return prices.isEmpty() ? ComparedClusters.resumed(before, after).map(pricesOf).orElse(prices) : prices;
+    }
+
+    /// No purpose excuses the two worst kinds of [Harm]: two writers, and more services lost in one failure.
+    private List<Price> pricesOfAnyFix() {
+        for (SameNode node : representatives()) {
+            if (Harm.of(later.plan(node.after())).twoWriters() && !Harm.of(earlier.plan(node.before())).twoWriters()) {
+                return List.of(new Price(Kind.WORSE_FAILURE, "If %s fails, resources can run twice.".formatted(node.before().name())));
+            }
         }
-        return prices;
+        return new Concentration(before, after).price().stream().toList();
     }
 
     private List<Price> prices() {

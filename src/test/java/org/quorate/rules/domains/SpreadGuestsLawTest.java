@@ -59,7 +59,7 @@ class SpreadGuestsLawTest {
             }
         }
 
-        assertThat(ChangeGuard.keepsPlacement(spread, spread.after(guests.design()))).isFalse();
+        assertThat(ChangeGuard.keepsPlacement(spread, spread.after(guests.design()), false)).isFalse();
     }
 
     private static void assertLaw(int designs, Optional<CrmSimulate> tool) throws CrmSimulate.Failure {

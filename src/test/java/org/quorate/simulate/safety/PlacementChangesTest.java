@@ -8,10 +8,12 @@ import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Design;
+import org.quorate.model.ElementId;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Checker;
 import org.quorate.rules.DesignCheck;
+import org.quorate.rules.Fixer;
 import org.quorate.rules.catalogue.RuleCatalogue;
 import org.quorate.simulate.Placement;
 import org.quorate.simulate.safety.Price.Kind;
@@ -34,7 +36,7 @@ class PlacementChangesTest {
 
     private static List<Price> prices(Design before, Design after) {
         DesignCheck unchanged = DesignCheck.of(CHECKER, before);
-        return PlacementChanges.between(unchanged, unchanged.after(after));
+        return PlacementChanges.between(unchanged, unchanged.after(after), false);
     }
 
     private static List<Kind> kinds(Designs before, Designs after) {
@@ -81,6 +83,27 @@ class PlacementChangesTest {
         assertThat(prices(spread(), spread().location("db", "node1", "200"))).extracting(Price::text)
                 .containsExactly("If node1 fails, 2 resources would stop at once instead of at most 1.");
         assertThat(kinds(spread(), spread().location("db", "node3", "200"))).isEmpty();
+    }
+
+    @Test
+    void anExemptFixMustNotConcentrateServicesEither() {
+        Design banned = spread().location("db", "node1", "200").location("db", "node1", "-INFINITY").design();
+        ElementId ban = banned.topology().all(LocationConstraint.class).toList().getLast().id();
+        DesignCheck moved = DesignCheck.of(CHECKER, Edit.rename(ban, "cli-ban-db-on-node1").apply(banned));
+
+        Fixer.Fixed fixed = new Fixer(CHECKER).fix(moved, List.of("OPS-03"));
+
+        assertThat(fixed.applied()).isEmpty();
+        assertThat(fixed.unsafe().values().stream().flatMap(List::stream)).extracting(Price::text)
+                .containsExactly("If node1 fails, 2 resources would stop at once instead of at most 1.");
+    }
+
+    @Test
+    void anExemptFixMayBlockARecoveryButNotAllowTwoWriters() {
+        DesignCheck fenced = DesignCheck.of(CHECKER, pair().design());
+
+        assertThat(ChangeGuard.keepsPlacement(fenced, fenced.after(pair().quorum("two_node", "0").design()), true)).isTrue();
+        assertThat(ChangeGuard.keepsPlacement(fenced, fenced.after(pair().property("stonith-enabled", "false").design()), true)).isFalse();
     }
 
     @Test
