@@ -143,7 +143,8 @@ class ProblemsTest {
 
     @Test
     void aMissingBlankIsSaidAndNoOtherKey() {
-        assertThat(problems("quorate: 2\ncluster: {resources: [{primitive:ip, agent: a}]}\n").getFirst()).endsWith("Add a space after the colon of primitive:.");
+        assertThat(problems("quorate: 2\ncluster: {resources: [{primitive:ip, agent: a}]}\n").getFirst())
+                .contains("primitive has no space after its colon.");
     }
 
     @Test
@@ -173,6 +174,17 @@ class ProblemsTest {
             """)
     void name_the_slip_inside_braces(String entries, String cause) {
         String text = "quorate: 4\ncluster:\n  resources: [{primitive: p, agent: ocf:heartbeat:Dummy, " + entries + "}]\n";
+        assertThat(DesignText.draft(text).problems()).extracting(FileProblem::message).singleElement().asString().startsWith(cause);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            name = x/nodes: [{node: a}]  | name is followed by = instead of a colon.
+            nodes: [{node: a}]/name = x  | name is followed by = instead of a colon.
+            name:x/nodes: [{node: a}]    | name has no space after its colon.
+            """)
+    void name_the_slip_in_a_block_once(String lines, String cause) {
+        String text = "quorate: 4\ncluster:\n  " + lines.replace("/", "\n  ") + "\n";
         assertThat(DesignText.draft(text).problems()).extracting(FileProblem::message).singleElement().asString().startsWith(cause);
     }
 

@@ -63,13 +63,9 @@ public record Choice<T>(List<RecordForm<? extends Record>> forms) implements For
         return forms.stream().<RecordForm<? extends Record>>filter(form -> mapping.value(form.tellingKey()).isPresent()).toList();
     }
 
-    /// for a telling key that is misspelt, or has no blank behind its colon
+    /// for a telling key that is misspelt
     private String hint(Mapping mapping) {
         List<String> keys = forms.stream().map(RecordForm::tellingKey).toList();
-        Optional<String> joined = keys.stream().filter(key -> mapping.entries().stream().anyMatch(entry -> entry.name().startsWith(key + ":"))).findFirst();
-        if (joined.isPresent()) {
-            return " Add a space after the colon of %s:.".formatted(joined.get());
-        }
         return mapping.entries().stream().map(entry -> Similar.hint(entry.name(), keys)).filter(hint -> !hint.isEmpty()).findFirst().orElse("");
     }
 

@@ -60,10 +60,6 @@ final class OtherWords {
     /// @param free the keys that may still stand there
     /// @return ` Did you mean place?`, or nothing
     static String hint(String word, Collection<String> free) {
-        int colon = word.indexOf(':');
-        if (colon > 0 && free.contains(word.substring(0, colon))) {
-            return " Add a space after the colon of %s:.".formatted(word.substring(0, colon));
-        }
         Optional<String> known = BY_WORD.getOrDefault(word.toLowerCase(Locale.ROOT), List.of()).stream().filter(free::contains).findFirst();
         return known.map(key -> " Did you mean " + key + "?").orElseGet(() -> Similar.hint(word, free));
     }

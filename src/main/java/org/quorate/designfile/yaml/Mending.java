@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -59,6 +60,32 @@ record Mending(List<String> lines, Map<Integer, Integer> shifts, String leftOut)
 
     Mending withNormalSpaces(int line) {
         return replaced(line - 1, lines.get(line - 1).replace('\u00A0', ' '), 0);
+    }
+
+    /// Returns the lines with a key but no proper colon that end at a syntax error, or at the last line with content above it.
+    List<Slip> joinedLines(int error) {
+        List<Slip> slips = new ArrayList<>();
+        for (int number = Math.min(error, lines.size()); number > 0; number--) {
+            String line = lines.get(number - 1);
+            Optional<Slip> slip = Slip.joinedLine(line, number)
+                    .filter(each -> slips.isEmpty() || each.place().column() == slips.getFirst().place().column());
+            slip.ifPresent(slips::add);
+            boolean isEnd = slip.isPresent() ? line.stripLeading().startsWith("-")
+                    : number < error && !line.isBlank() && !line.stripLeading().startsWith("#");
+            if (isEnd) {
+                break;
+            }
+        }
+        return slips;
+    }
+
+    Mending withColons(List<Slip> slips) {
+        Mending mending = this;
+        for (Slip slip : slips) {
+            int index = slip.place().line() - 1;
+            mending = mending.replaced(index, Slip.withColon(lines.get(index)), 0);
+        }
+        return mending;
     }
 
     private Stream<Mending> mended(int index) {

@@ -11,7 +11,8 @@ record Slip(Place place, String message) {
 
     /// In the indentation, or after a key.
     private static final Pattern NO_BREAK = Pattern.compile("[ -]*(?:[\\w-]+:)?\\u00A0");
-    private static final Pattern JOINED = Pattern.compile("([\\w.-]{1,40})([=:])");
+    private static final Pattern JOINED = Pattern.compile("([\\w.-]{1,40})( *=|:)");
+    private static final Pattern JOINED_LINE = Pattern.compile("^( *(?:- +)?)([A-Za-z][\\w.-]{0,39})( *= *|:(?=\\S))");
     private static final Pattern SHORT_WORD = Pattern.compile("\\p{Graph}{1,40}");
 
     /// A no-break space where YAML needs a space, at the start of a text without quotes.
@@ -34,6 +35,25 @@ record Slip(Place place, String message) {
         return Optional.empty();
     }
 
+    /// A line of a block that joins its key and value with `=`, or with a colon alone.
+    ///
+    /// @param number counted from 1
+    static Optional<Slip> joinedLine(String line, int number) {
+        Matcher joined = JOINED_LINE.matcher(line);
+        return joined.lookingAt() ? Optional.of(joined(new Place(number, joined.start(2) + 1), joined.group(2), joined.group(3)))
+                : Optional.empty();
+    }
+
+    /// Returns such a line as it was meant.
+    static String withColon(String line) {
+        return JOINED_LINE.matcher(line).replaceFirst("$1$2: ");
+    }
+
+    private static Slip joined(Place place, String key, String separator) {
+        String fault = separator.contains("=") ? "is followed by = instead of a colon" : "has no space after its colon";
+        return new Slip(place, "%1$s %2$s. Write '%1$s: VALUE'.".formatted(key, fault));
+    }
+
     /// An entry in braces that has no colon with a space after it.
     ///
     /// @param isFirst     whether no entry precedes it
@@ -41,8 +61,7 @@ record Slip(Place place, String message) {
     static Optional<Slip> withoutColon(Scalar key, boolean isFirst, boolean touchesComma) {
         Matcher joined = JOINED.matcher(key.text());
         if (joined.lookingAt() && !touchesComma) {
-            String fault = joined.group(2).equals("=") ? "is followed by = instead of a colon" : "has no space after its colon";
-            return Optional.of(new Slip(key.place(), "%1$s %2$s. Write '%1$s: VALUE'.".formatted(joined.group(1), fault)));
+            return Optional.of(joined(key.place(), joined.group(1), joined.group(2)));
         }
         String name = SHORT_WORD.matcher(key.text()).matches() ? key.text() : "This text";
         String message = name + " is read as a key, because a comma inside braces ends a value. "

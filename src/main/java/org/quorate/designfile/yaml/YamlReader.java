@@ -108,6 +108,12 @@ public final class YamlReader {
                     mending = mending.withNormalSpaces(space.get().place().line());
                     continue;
                 }
+                List<Slip> joined = mending.joinedLines(place.line());
+                if (!joined.isEmpty() && readTo(mending.withColons(joined).text()) > place.line()) {
+                    joined.forEach(slip -> problems.error(slip.place(), slip.message()));
+                    mending = mending.withColons(joined);
+                    continue;
+                }
                 if (last == 0 || place.line() > last + 1) {
                     problems.error(place(SyntaxTrouble.mark(wrong)), SyntaxTrouble.sentence(wrong));
                 }
@@ -221,7 +227,7 @@ public final class YamlReader {
             if (start.isFlow() && value instanceof Scalar empty && empty.isNothing() && SyntaxTrouble.lacksColon(valueStart)) {
                 Slip.noBreakSpace(scalar.text(), key.place())
                         .or(() -> Slip.withoutColon(scalar, entries.isEmpty(), SyntaxTrouble.isAfterComma(keyStart)))
-                        .ifPresent(slip -> problems.suspect(slip, key.place(), value.place()));
+                        .ifPresent(slip -> problems.suspect(slip, key.place(), value.place(), place));
             }
             @Nullable Place first = seen.putIfAbsent(scalar.text(), scalar.place());
             if (first == null) {
