@@ -41,7 +41,6 @@ public final class FenceTargets {
     private static final String DYNAMIC = "dynamic-list";
 
     private final Primitive device;
-    private final Primitive stored;
     private final AgentDescription description;
     private final AgentBehaviour agent;
     private final NodeList hostList;
@@ -49,9 +48,8 @@ public final class FenceTargets {
     /// The agent's own lists that are set.
     private final List<NodeList> ownLists;
 
-    private FenceTargets(Primitive device, Primitive stored, AgentDescription description) {
+    private FenceTargets(Primitive device, AgentDescription description) {
         this.device = device;
-        this.stored = stored;
         this.description = description;
         agent = description.of(device);
         hostList = read(HOST_LIST, ListSyntax.HOST_LIST);
@@ -60,31 +58,12 @@ public final class FenceTargets {
     }
 
     public static FenceTargets of(Primitive device, AgentDescription description) {
-        return new FenceTargets(device, device, description);
+        return new FenceTargets(device, description);
     }
 
     /// For a device with a built-in agent.
     public static FenceTargets of(Primitive device) {
         return of(device, AgentDescriptions.bundled().describe(device.agent()));
-    }
-
-    /// Directs the edits to the device as the design stores it, if this one includes the values of a template or of references.
-    public FenceTargets storedAs(Primitive inDesign) {
-        boolean inherits = inDesign.template().isPresent() || inDesign.instanceAttributes().stream().anyMatch(
-                set -> set.reference().isPresent() || set.pairs().stream().anyMatch(pair -> pair.value() instanceof Value.Shared));
-        return new FenceTargets(inherits ? withOwnValuesOf(inDesign) : inDesign, inDesign, description);
-    }
-
-    /// Includes earlier edits of the stored device.
-    private Primitive withOwnValuesOf(Primitive inDesign) {
-        Primitive merged = device;
-        for (String parameter : listsAndDelays().map(NodeList::parameter).toList()) {
-            Optional<String> own = inDesign.parameter(parameter);
-            if (own.isPresent()) {
-                merged = DeviceParameters.with(merged, parameter, own.get());
-            }
-        }
-        return merged;
     }
 
     /// The named nodes for which Pacemaker selects the device, and which the agent accepts.
@@ -162,12 +141,12 @@ public final class FenceTargets {
     /// @return empty if the node needs a port, the device controls another host, or a first list would exclude other nodes
     public Optional<Primitive> add(String node) {
         if (has(node)) {
-            return Optional.of(stored);
+            return Optional.of(device);
         }
         if (!isClosed() || !hasRoomFor(node) || needsPort(node)) {
             return Optional.empty();
         }
-        return Optional.of(listing(node).stored);
+        return Optional.of(listing(node).device);
     }
 
     /// Adds a node with its outlets or its VM name, or replaces them. Without ports, this is [#add(String)].
@@ -183,7 +162,7 @@ public final class FenceTargets {
         FenceTargets edited = mapping(node, ports);
         boolean isReadBack = edited.ports().entrySet().stream().anyMatch(
                 entry -> entry.getKey().equalsIgnoreCase(node) && String.join(",", entry.getValue()).equals(String.join(",", ports)));
-        return isReadBack ? Optional.of(edited.stored) : Optional.empty();
+        return isReadBack ? Optional.of(edited.device) : Optional.empty();
     }
 
     /// Removes a node, with its ports and its delay.
@@ -209,12 +188,12 @@ public final class FenceTargets {
         // A plugin needs its own list, also where Pacemaker's list selects the targets.
         List<NodeList> edited = listsAndDelays().map(list -> list.without(isRemoved))
                 .filter(list -> list.isSet() || !agent.words(Verb.TARGETS).contains(list.parameter())).toList();
-        return writing(edited).stored;
+        return writing(edited).device;
     }
 
     /// Renames a node. It keeps its ports and its delay.
     public Primitive rename(String old, String name) {
-        return writing(listsAndDelays().map(list -> list.renamed(old, name)).toList()).stored;
+        return writing(listsAndDelays().map(list -> list.renamed(old, name)).toList()).device;
     }
 
     /// Sets exactly these targets, also on a device without a list. Nodes that stay keep their ports.
@@ -233,7 +212,7 @@ public final class FenceTargets {
         }
         Predicate<String> isOther = among(ports.keySet()).negate();
         edited = edited.writing(edited.listsAndDelays().map(list -> list.without(isOther)).toList());
-        return edited.isClosed() ? edited.stored : edited.writing(HOST_CHECK, "").stored;
+        return edited.isClosed() ? edited.device : edited.writing(HOST_CHECK, "").device;
     }
 
     /// Keeps all named nodes, and adds these or replaces their ports. The caller must know that the device controls the nodes.
@@ -266,7 +245,7 @@ public final class FenceTargets {
             }
             edited.add(list);
         }
-        return writing(edited).stored;
+        return writing(edited).device;
     }
 
     /// Adds a node to every list that must have it.
@@ -389,15 +368,13 @@ public final class FenceTargets {
         return edited;
     }
 
-    /// An empty text removes the parameter, or overrides it if it is inherited.
+    /// An empty text removes the parameter.
     private FenceTargets writing(String parameter, String text) {
         if (text.equals(text(parameter).orElse(""))) {
             return this;
         }
-        boolean isRemoved = text.isEmpty() && NvSet.names(stored.instanceAttributes(), parameter);
-        Optional<Value> value = isRemoved ? Optional.empty() : Optional.of(Value.of(text));
-        return new FenceTargets(device.withInstanceAttributes(NvSet.with(device.instanceAttributes(), parameter, value)),
-                stored.withInstanceAttributes(NvSet.with(stored.instanceAttributes(), parameter, value)), description);
+        Optional<Value> value = text.isEmpty() ? Optional.empty() : Optional.of(Value.of(text));
+        return new FenceTargets(device.withInstanceAttributes(NvSet.with(device.instanceAttributes(), parameter, value)), description);
     }
 
     private static Set<String> namesIn(List<NodeList> lists) {

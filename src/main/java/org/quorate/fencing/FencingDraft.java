@@ -17,10 +17,13 @@ import org.quorate.model.Elements;
 import org.quorate.model.FencingLevel;
 import org.quorate.model.NaturalId;
 import org.quorate.model.Primitive;
+import org.quorate.model.Resolution;
+import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.Edit;
 import org.quorate.text.Identifiers;
 
-/// Collects new, changed and removed objects, so that a large design is copied only once.
+/// Collects new, changed and removed objects, so that a large design is copied only once. Its objects include what they
+/// inherit or share.
 public final class FencingDraft {
 
     private final Design design;
@@ -31,7 +34,8 @@ public final class FencingDraft {
 
     public FencingDraft(Design design) {
         this.design = design;
-        design.topology().elements().forEach(this::put);
+        Resolution resolution = new Resolution(design.topology());
+        design.topology().elements().forEach(element -> put(resolution.of(element)));
     }
 
     public void put(Element element) {
@@ -88,8 +92,7 @@ public final class FencingDraft {
     }
 
     public Design design() {
-        Elements changed = Elements.of(elements.values());
-        Design kept = changed.equals(design.topology().elements()) ? design : design.withTopology(design.topology().withElements(changed));
+        Design kept = Changes.resolved(design, Elements.of(elements.values()));
         return removed.isEmpty() ? kept : Edit.remove("", List.copyOf(removed)).apply(kept);
     }
 }

@@ -66,6 +66,11 @@ public record NvSet(Optional<String> id, Optional<String> reference, Optional<St
         return first == null ? Optional.empty() : first.text();
     }
 
+    /// The value that counts among the sets without a rule. Of several that tie, it is the last.
+    public static Optional<Value> value(List<NvSet> sets, String name) {
+        return holders(sets, name).reversed().stream().findFirst().flatMap(at -> sets.get(at).pair(name)).map(Nv::value);
+    }
+
     /// Whether any set, with or without a rule, has the name.
     public static boolean names(List<NvSet> sets, String name) {
         for (NvSet set : sets) {

@@ -23,6 +23,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.compose.copying.Copying;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Fix;
+import org.quorate.model.AgentKind;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
@@ -32,6 +33,7 @@ import org.quorate.model.NvSet;
 import org.quorate.model.Operation;
 import org.quorate.model.Primitive;
 import org.quorate.model.Template;
+import org.quorate.model.Value;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.catalogue.RuleCatalogue;
 import org.quorate.simulate.sweep.Sweep;
@@ -42,6 +44,7 @@ import org.quorate.simulate.whatif.placement.Engine;
 /// gives the same resolved cluster.
 class TwinLawTest {
 
+    private static final String CHECK = "the check";
     private static final Checker CHECKER = new Checker(RuleCatalogue.standard());
 
     /// The last has remote nodes.
@@ -60,7 +63,9 @@ class TwinLawTest {
         Map<String, Set<String>> expected = results(fault.design(), fault.design());
         List<String> differences = new ArrayList<>();
 
-        compare("templates", expected, results(Twins.withTemplates(fault.design(), new Random(seed)), fault.design()), differences);
+        Design withTemplates = Twins.withTemplates(fault.design(), new Random(seed));
+        compare("templates", withTemplatesOfConnections(expected, withTemplates, fault.design()), results(withTemplates, fault.design()),
+                differences);
         compare("references", expected, results(Twins.withReferences(fault.design()), fault.design()), differences);
 
         assertThat(String.join("\n", differences)).as(fault.name()).isEmpty();
@@ -71,6 +76,21 @@ class TwinLawTest {
     @Tag("full")
     void manyTwinsAgree(int seed) {
         twinsAgree(seed);
+    }
+
+    /// Pacemaker itself tells the twins apart where a template has the agent of remote connections. Each such template adds one finding,
+    /// whose fix leaves the cluster of the plain twin.
+    private static Map<String, Set<String>> withTemplatesOfConnections(Map<String, Set<String>> results, Design twin, Design plain) {
+        Map<String, Set<String>> expected = new LinkedHashMap<>(results);
+        Set<String> findings = new TreeSet<>(results.get(CHECK));
+        for (Template template : twin.topology().all(Template.class).filter(each -> AgentKind.REMOTE.includes(each.agent())).toList()) {
+            findings.add("REM-36 Template %1$s has the agent ocf:pacemaker:remote, so Pacemaker creates a remote node named %1$s."
+                    .formatted(template.name()));
+            expected.put("fix REM-36 (Copy the settings of %s to its connections, and delete it)".formatted(template.name()),
+                    resolved(() -> plain));
+        }
+        expected.put(CHECK, findings);
+        return expected;
     }
 
     private static void compare(String twin, Map<String, Set<String>> expected, Map<String, Set<String>> actual, List<String> differences) {
@@ -89,10 +109,8 @@ class TwinLawTest {
     private static Map<String, Set<String>> results(Design design, Design plain) {
         Facts facts = Facts.of(design.topology());
         Map<String, Set<String>> results = new LinkedHashMap<>();
-        // Pacemaker itself tells the twins apart where a template has the agent of remote connections.
-        List<Finding> findings =
-                DesignCheck.of(CHECKER, design, facts).findings().stream().filter(finding -> !finding.rule().equals("REM-36")).toList();
-        results.put("the check", lines(findings, finding -> finding.rule() + " " + finding.message()));
+        List<Finding> findings = DesignCheck.of(CHECKER, design, facts).findings();
+        results.put(CHECK, lines(findings, finding -> finding.rule() + " " + finding.message()));
         results.put("the sweep", lines(Sweep.of(facts, WhatIf.of(facts, Engine.BUILT_IN), false).run(1, (_, _) -> {}, () -> false)
                 .failures(),
                 failure -> List.of(failure.events(), failure.quorate(), failure.unfenceable(), failure.lost()).toString()));
@@ -122,12 +140,20 @@ class TwinLawTest {
             for (String name : names(primitive.instanceAttributes()).limit(2).toList()) {
                 edits.add(ResourceRemedy.setParameter(primitive, name, "other"));
                 edits.add(ResourceRemedy.removeParameter(primitive, name));
+                edits.add(Edit.of("Enter " + name, design -> entered(design, primitive.id(), name)));
             }
             names(primitive.metaAttributes()).limit(1).forEach(name -> edits.add(Remedy.removeMeta(primitive, name)));
             primitive.operations().stream().limit(1).forEach(operation -> edits.add(OperationRemedy.allow(primitive, operation, "77s")));
             edits.add(OperationRemedy.add(primitive, Operation.of("monitor", "777s", Map.of())));
         }
         return edits;
+    }
+
+    /// What the inspector and the tables do.
+    private static Design entered(Design design, ElementId id, String parameter) {
+        Primitive stored = design.topology().find(id, Primitive.class).orElseThrow();
+        List<NvSet> sets = NvSet.with(stored.instanceAttributes(), parameter, Optional.of(Value.of("other")));
+        return Edit.entered("", List.of(stored.withInstanceAttributes(sets))).apply(design);
     }
 
     private static Stream<String> names(List<NvSet> sets) {

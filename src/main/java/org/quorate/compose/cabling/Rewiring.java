@@ -44,12 +44,12 @@ final class Rewiring {
         List<ElementId> emptied = new ArrayList<>();
         for (String old : devices.keySet()) {
             FenceDevice device = facts.fencing().device(old).orElseThrow();
-            Primitive stored = design.topology().find(device.primitive().id(), Primitive.class).orElseThrow();
-            Optional<Primitive> rest = FenceTargets.of(device.primitive(), device.description()).storedAs(stored).remove(node.name());
-            if (rest.isPresent()) {
-                wired = Edit.put("", rest.get()).apply(wired);
+            ElementId id = device.primitive().id();
+            if (FenceTargets.of(device.primitive(), device.description()).remove(node.name()).isPresent()) {
+                wired = Changes.element(wired, id, Primitive.class,
+                        each -> FenceTargets.of(each, device.description()).without(List.of(node.name())));
             } else {
-                emptied.add(stored.id());
+                emptied.add(id);
             }
         }
         for (FencingLevel level : facts.fencing().levels(node.name())) {

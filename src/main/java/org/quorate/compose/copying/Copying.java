@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.quorate.analysis.Facts;
 import org.quorate.analysis.fencing.FenceAgent;
 import org.quorate.analysis.fencing.FenceDevice;
 import org.quorate.analysis.fencing.FenceLogin;
@@ -47,6 +46,7 @@ import org.quorate.model.Resource;
 import org.quorate.model.Site;
 import org.quorate.model.Template;
 import org.quorate.model.Topology;
+import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.Edit;
 import org.quorate.model.edit.Removal;
 import org.quorate.model.edit.Renaming;
@@ -131,8 +131,8 @@ public final class Copying {
         Design named = renamed(fitting, names);
         Design renamed = named.withTopology(preserved.freeIn(named.topology()));
         renamed.topology().elements().forEach(element -> ids.put(element.id(), fresh.id(element.getClass(), element.name())));
-        Transcript transcript = new Transcript(design.topology(), renamed.topology(), ids, names, fresh);
-        List<Element> copies = Removal.withoutDangling(renamed.topology().elements().stream().map(transcript::of)
+        Transcript.Result written = new Transcript(design.topology(), renamed.topology(), ids, names, fresh).write();
+        List<Element> copies = Removal.withoutDangling(written.copies().stream()
                 .map(copy -> withoutMissingContainer(copy, design, renamed)).toList(),
                 id -> ids.containsValue(id) || design.topology().elements().contains(id));
         Map<ElementId, Spot> spots = new LinkedHashMap<>();
@@ -140,8 +140,9 @@ public final class Copying {
         boolean isOneSite = roots.size() == 1 && fitting.topology().find(roots.getFirst(), Site.class).isPresent();
         fitting.diagram().spots().forEach((id, spot) -> Optional.ofNullable(ids.get(id)).ifPresent(copy -> spots.put(copy, roots.contains(id) ? aside(spot, isOneSite) : spot)));
         String label = verb + (roots.size() == 1 ? fitting.topology().find(roots.getFirst()).orElseThrow().name() : Count.of(roots.size(), "object"));
-        Edit edit = Edit.put(label, copies).then(Edit.of(label, transcript::withHeirsRenumbered))
-                .then(Edit.put(label, watching(design, copies, names))).then(Edit.of(label, each -> each.withDiagram(each.diagram().with(spots))));
+        Edit edit = Edit.put(label, copies).then(overriding(label, written.heirs()))
+                .then(overriding(label, watching(design, copies, names)))
+                .then(Edit.of(label, each -> each.withDiagram(each.diagram().with(spots))));
         return Optional.of(new Offer(label, edit, roots.stream().map(ids::get).toList()));
     }
 
@@ -266,6 +267,18 @@ public final class Copying {
         return !asksForAddress && new Closure(clip).isAttached(device);
     }
 
+    /// Gives primitives the parameters and meta attributes of these resolved ones.
+    private static Edit overriding(String label, List<Primitive> resolved) {
+        return Edit.of(label, before -> {
+            Design design = before;
+            for (Primitive wanted : resolved) {
+                design = Changes.element(design, wanted.id(), Primitive.class,
+                        each -> each.withInstanceAttributes(wanted.instanceAttributes()).withMetaAttributes(wanted.metaAttributes()));
+            }
+            return design;
+        });
+    }
+
     /// The device for watchdogs lists the copies of the hosts that it lists: each has a watchdog of its own.
     /// Of nodes that come from another design, it lists those whose hosts have one.
     private static List<Primitive> watching(Design design, List<Element> copies, Map<String, String> names) {
@@ -285,10 +298,7 @@ public final class Copying {
 
     private static Stream<FenceTargets> watchdogs(Design design) {
         Topology stored = design.topology();
-        // The facts take long for a large design, and are needed only for inherited values.
-        Topology effective = stored.fenceDevices().anyMatch(device -> device.template().isPresent()) ? Facts.of(stored).topology() : stored;
-        return effective.fenceDevices().filter(device -> isWatchdog(effective, device))
-                .map(device -> FenceTargets.of(device).storedAs(stored.find(device.id(), Primitive.class).orElseThrow()));
+        return stored.fenceDevices().filter(device -> isWatchdog(stored, device)).map(new Resolution(stored)::of).map(FenceTargets::of);
     }
 
     private static boolean isWatchdog(Topology topology, Primitive device) {

@@ -96,8 +96,7 @@ final class PeerFencing {
     }
 
     private Optional<String> sharedDevice(FenceDevice device) {
-        FenceTargets targets = FenceTargets.of(device.primitive(), device.description()).storedAs(draft.device(device.name())
-                .orElseThrow());
+        FenceTargets targets = FenceTargets.of(draft.device(device.name()).orElseThrow(), device.description());
         if (!targets.isClosed() || duplicate(device).isPresent()) {
             return duplicate(device).map(Element::name).or(() -> Optional.of(device.name()));
         }

@@ -22,7 +22,6 @@ import org.quorate.model.AgentName;
 import org.quorate.model.Bundle;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Components;
-import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Equipment;
@@ -38,7 +37,6 @@ import org.quorate.model.Resolution;
 import org.quorate.model.Topology;
 import org.quorate.model.Value;
 import org.quorate.model.VirtualMachine;
-import org.quorate.model.edit.Changes;
 
 /// Writes elements anew under other ids. What must not occur twice in a design gets the next value (addresses, node ids) or
 /// is left to be made (ids of the CIB's inner objects, outlets, devices, disks and mount points). What is free in the design stays.
@@ -53,10 +51,8 @@ final class Transcript {
     private final Map<String, String> names;
     private final Fresh fresh;
     private final Map<String, Optional<String>> addresses = new HashMap<>();
-    /// the copies that use a template, as they must resolve
-    private final List<Primitive> heirs = new ArrayList<>();
 
-    /// @param copies has the templates that are copied too
+    /// @param copies the elements to write
     /// @param names  old name to new name
     Transcript(Topology into, Topology copies, Map<ElementId, ElementId> ids, Map<String, String> names, Fresh fresh) {
         this.into = new Resolution(into).topology();
@@ -67,23 +63,23 @@ final class Transcript {
         this.fresh = fresh;
     }
 
-    Element of(Element element) {
-        Element copy = (Element) written(Resolution.withoutIds(element));
-        if (copy instanceof Primitive primitive && primitive.template().isPresent()) {
-            heirs.add(renumbered(new Resolution(copies.templateOf(primitive).isPresent() ? copies : into).of(primitive)));
-            return primitive.withAgent(AgentName.OF_TEMPLATE);
-        }
-        return renumbered(copy);
+    /// @param heirs the copies that use a template, as they must resolve. A template can hold an address or another unique value.
+    record Result(List<Element> copies, List<Primitive> heirs) {
     }
 
-    /// Renumbers the pasted copies that use a template, because that can hold an address or another unique value.
-    Design withHeirsRenumbered(Design pasted) {
-        Design design = pasted;
-        for (Primitive heir : heirs) {
-            design = Changes.element(design, heir.id(), Primitive.class,
-                    each -> each.withInstanceAttributes(heir.instanceAttributes()).withMetaAttributes(heir.metaAttributes()));
+    Result write() {
+        List<Element> all = new ArrayList<>();
+        List<Primitive> heirs = new ArrayList<>();
+        for (Element element : copies.elements()) {
+            Element copy = (Element) written(Resolution.withoutIds(element));
+            if (copy instanceof Primitive primitive && primitive.template().isPresent()) {
+                heirs.add(renumbered(new Resolution(copies.templateOf(primitive).isPresent() ? copies : into).of(primitive)));
+                all.add(primitive.withAgent(AgentName.OF_TEMPLATE));
+            } else {
+                all.add(renumbered(copy));
+            }
         }
-        return design;
+        return new Result(all, heirs);
     }
 
     /// a value with all ids in it replaced, whatever record it is part of

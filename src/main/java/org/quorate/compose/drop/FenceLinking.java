@@ -17,6 +17,7 @@ import org.quorate.model.Element;
 import org.quorate.model.Host;
 import org.quorate.model.Pdu;
 import org.quorate.model.Primitive;
+import org.quorate.model.Resolution;
 import org.quorate.model.edit.Edit;
 import org.quorate.simulate.fencing.FencingBuilder;
 
@@ -76,12 +77,14 @@ final class FenceLinking {
     }
 
     private Optional<Edit> byDevice(FenceDevice effective, Node node) {
-        FenceTargets targets = FenceTargets.of(effective.primitive(), effective.description()).storedAs(device);
+        Primitive resolved = new Resolution(draft.topology()).of(device);
+        FenceTargets targets = FenceTargets.of(resolved, effective.description());
         Optional<Primitive> aimed = targets.add(node.name());
         if (targets.named().isEmpty()) {
             // A first list would exclude the other nodes of a device that finds its targets itself.
             boolean isOfOtherHost = !FencePaths.of(draft.facts()).target(effective, node).isPossible();
-            aimed = Optional.of(effective.agent().isSingleTarget() ? targets.set(List.of(node.name())) : device).filter(_ -> !isOfOtherHost);
+            aimed = Optional.of(effective.agent().isSingleTarget() ? targets.set(List.of(node.name())) : resolved)
+                    .filter(_ -> !isOfOtherHost);
         }
         return aimed.map(each -> building(node, builder -> builder.addDevice(node, each)));
     }

@@ -203,9 +203,7 @@ final class DeviceWriter {
         }));
     }
 
-    /// Includes the lists that the device inherits from a template or a shared set.
-    FenceTargets targets(Primitive stored) {
-        Primitive effective = existing.facts().fencing().device(stored.name()).map(FenceDevice::primitive).orElse(stored);
-        return FenceTargets.of(effective, existing.facts().agents().describe(effective.agent())).storedAs(stored);
+    FenceTargets targets(Primitive device) {
+        return FenceTargets.of(device, existing.facts().agents().describe(device.agent()));
     }
 }

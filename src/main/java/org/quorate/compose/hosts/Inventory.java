@@ -24,11 +24,13 @@ import org.quorate.model.Machine;
 import org.quorate.model.PlaceTree;
 import org.quorate.model.Primitive;
 import org.quorate.model.QuorumDevice;
+import org.quorate.model.Resolution;
 import org.quorate.model.Site;
 import org.quorate.model.Topology;
+import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.Edit;
 
-/// A working copy of a design's objects, with the indexes that make each cell quick to read and write.
+/// A working copy of a design's resolved objects, with the indexes that make each cell quick to read and write.
 final class Inventory {
 
     private final Design design;
@@ -49,7 +51,8 @@ final class Inventory {
         this.design = design;
         this.facts = facts;
         fresh = new Lazy<>(() -> new NewRoles(design, facts));
-        design.topology().elements().forEach(this::put);
+        Resolution resolution = new Resolution(design.topology());
+        design.topology().elements().forEach(element -> put(resolution.of(element)));
         Stream.of(ClusterNode.class, Primitive.class, QuorumDevice.class).<Element>flatMap(design.topology()::all)
                 .forEach(member -> machineOf(member).ifPresent(machine -> members.putIfAbsent(machine.id(), member.id())));
     }
@@ -126,12 +129,6 @@ final class Inventory {
         bmcDevices.get().put(node, device.id());
     }
 
-    /// A value of a resource, or else the one that it inherits from a template or a shared set.
-    Optional<String> effective(Primitive resource, Function<Primitive, Optional<String>> value) {
-        return value.apply(resource).or(() -> facts.topology().find(resource.id(), Primitive.class)
-                .filter(_ -> original().find(resource.id(), Primitive.class).flatMap(value).isEmpty()).flatMap(value));
-    }
-
     <E extends Element> Optional<E> find(Optional<ElementId> id, Class<E> type) {
         return id.filter(each -> !removed.contains(each)).map(elements::get).filter(type::isInstance).map(type::cast);
     }
@@ -180,7 +177,7 @@ final class Inventory {
             order.add(id);
         }
         Elements changed = Elements.of(order.stream().map(id -> Objects.requireNonNull(elements.get(id))).toList());
-        Design kept = changed.equals(original().elements()) ? design : design.withTopology(original().withElements(changed));
+        Design kept = Changes.resolved(design, changed);
         return removed.isEmpty() ? kept : Edit.remove("", List.copyOf(removed)).apply(kept);
     }
 }

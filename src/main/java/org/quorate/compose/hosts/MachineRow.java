@@ -64,7 +64,7 @@ record MachineRow(Inventory inventory, MachineKind kind, ElementId id) {
     }
 
     Optional<String> deviceAddress() {
-        return bmcDevice().flatMap(device -> inventory.effective(device, FenceDevice::addressOf));
+        return bmcDevice().flatMap(FenceDevice::addressOf);
     }
 
     Optional<ManagementController> bmc() {
@@ -125,8 +125,8 @@ record MachineRow(Inventory inventory, MachineKind kind, ElementId id) {
         return switch (member().orElseThrow()) {
             case ClusterNode node -> node.addresses().stream().skip(link).findFirst().filter(address -> !address.isEmpty());
             case QuorumDevice device -> device.host();
-            case Primitive resource -> inventory.effective(resource,
-                    each -> inventory.facts().isRemoteConnection(resource) ? each.parameter("server") : each.meta("remote-addr"));
+            case Primitive resource -> inventory.facts().isRemoteConnection(resource) ? resource.parameter("server")
+                    : resource.meta("remote-addr");
             default -> Optional.empty();
         };
     }
@@ -147,7 +147,7 @@ record MachineRow(Inventory inventory, MachineKind kind, ElementId id) {
             case SWITCH -> switchOf(port(index));
             case BOND_SWITCH -> switchOf(bondPort(index));
             case BMC_ADDRESS -> bmc().flatMap(ManagementController::address).or(this::deviceAddress);
-            case BMC_USER -> bmcDevice().flatMap(device -> inventory.effective(device, DeviceParameters::user));
+            case BMC_USER -> bmcDevice().flatMap(DeviceParameters::user);
             case BMC_SWITCH -> switchOf(bmc().flatMap(ManagementController::port));
             case WATCHDOG -> host().flatMap(Host::watchdog);
             case PDU -> pdu(index).map(Pdu::name);

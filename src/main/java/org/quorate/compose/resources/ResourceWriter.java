@@ -61,7 +61,7 @@ final class ResourceWriter {
                 .forEach((row, cells) -> (row < rows.size() ? Optional.of(rows.get(row)) : created(cells))
                         .ifPresent(resource -> writeRow(resource, row >= rows.size(), cells)));
         Design after = changed.isEmpty() ? design
-                : Consequences.ofAgents(Edit.put("", changed)).apply(design);
+                : Consequences.ofAgents(Edit.entered("", changed)).apply(design);
         for (GuestName guest : renamedGuests) {
             after = applied(Naming.ofGuestNode(after, guest.resource(), guest.old(), guest.name()), after, guest.cell());
         }

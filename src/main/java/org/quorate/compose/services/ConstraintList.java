@@ -163,7 +163,7 @@ public abstract sealed class ConstraintList<C extends Constraint> permits Allowe
     }
 
     Edit changing(List<C> changed) {
-        return completed(Edit.put("Change %s of %s".formatted(noun(), selection.title()), changed));
+        return completed(Edit.entered("Change %s of %s".formatted(noun(), selection.title()), changed));
     }
 
     private Optional<String> common(List<C> row, Function<C, String> read) {

@@ -104,7 +104,7 @@ public final class TypeChoice {
     private <R extends Resource> Setting option(String attribute, Class<R> type, Function<R, String> read, BiFunction<R, String, R> write) {
         List<R> all = selection.placed().stream().map(type::cast).toList();
         return new Setting(attribute, Setting.common(all.stream().map(read)), List::of,
-                text -> Edit.put("Change %s of %s".formatted(attribute, selection.title()),
+                text -> Edit.entered("Change %s of %s".formatted(attribute, selection.title()),
                         all.stream().filter(each -> !read.apply(each).equals(text))
                                 .map(each -> write.apply(selection.draft().find(each.id(), type).orElseThrow(), text)).toList()));
     }

@@ -10,6 +10,7 @@ import org.quorate.model.Corosync;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
+import org.quorate.model.Elements;
 import org.quorate.model.NvSet;
 import org.quorate.model.OptionHistory;
 import org.quorate.model.Topology;
@@ -61,6 +62,14 @@ public final class Changes {
     public static <E extends Element> Design element(Design design, ElementId id, Class<E> type, UnaryOperator<E> change) {
         Topology topology = design.topology();
         return topology.find(id, type).map(element -> design.withTopology(Overrides.changed(topology, element, change))).orElse(design);
+    }
+
+    /// The same for many changes at once.
+    ///
+    /// @param all the elements of the result, each with all that it inherits or shares
+    public static Design resolved(Design design, Elements all) {
+        Topology topology = Overrides.withResolved(design.topology(), all);
+        return topology.elements().equals(design.topology().elements()) ? design : design.withTopology(topology);
     }
 
     /// Options with one of them set, or removed when the value is empty.

@@ -38,6 +38,12 @@ public record Edit(String label, Optional<String> mergeKey, UnaryOperator<Design
         return put(label, List.of(element));
     }
 
+    /// The same for elements whose own values a user has edited. A new value takes effect, a removed one is inherited again, and no
+    /// element that shares a changed part changes its meaning.
+    public static Edit entered(String label, List<? extends Element> elements) {
+        return of(label, design -> design.withTopology(OwnValues.stored(design.topology(), elements)));
+    }
+
     /// Removes elements with all that refers to them: see [Removal].
     public static Edit remove(String label, List<ElementId> ids) {
         return of(label, design -> Removal.of(design, ids));

@@ -7,8 +7,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.quorate.model.AgentName;
 import org.quorate.model.Components;
 import org.quorate.model.Element;
+import org.quorate.model.Elements;
 import org.quorate.model.Inheritance;
 import org.quorate.model.Nv;
 import org.quorate.model.NvSet;
@@ -36,9 +38,42 @@ final class Overrides {
     static <E extends Element> Topology changed(Topology topology, E stored, UnaryOperator<E> change) {
         Overrides before = new Overrides(topology);
         E wanted = change.apply(before.resolution.of(stored));
+        if (stored instanceof Primitive old && wanted instanceof Primitive now && leavesTemplate(topology, old, now)) {
+            return before.with(List.of(now.withTemplate(Optional.empty())));
+        }
         Topology result = before.with(List.of(before.stored(stored, wanted)));
         if (stored instanceof Primitive old && wanted instanceof Primitive now && old.template().equals(now.template())) {
             return result.templateOf(now).map(template -> new Overrides(result).withoutSurplus(template, now)).orElse(result);
+        }
+        return result;
+    }
+
+    /// A primitive cannot have both a template and an agent of its own.
+    private static boolean leavesTemplate(Topology topology, Primitive stored, Primitive wanted) {
+        boolean hasOtherAgent = !List.of(AgentName.OF_TEMPLATE, topology.withInheritedAgent(stored).agent()).contains(wanted.agent());
+        return stored.template().isPresent() && (wanted.template().isEmpty() || hasOtherAgent);
+    }
+
+    /// See [Changes#resolved].
+    static Topology withResolved(Topology topology, Elements all) {
+        Resolution resolution = new Resolution(topology);
+        List<Element> direct = new ArrayList<>();
+        List<Element> overriding = new ArrayList<>();
+        for (Element wanted : all) {
+            Element stored = topology.find(wanted.id()).orElse(null);
+            Element resolved = stored == null ? null : resolution.of(stored);
+            if (stored == null || stored.equals(resolved)) {
+                direct.add(wanted);
+            } else {
+                direct.add(stored);
+                if (!wanted.equals(resolved)) {
+                    overriding.add(wanted);
+                }
+            }
+        }
+        Topology result = resolution.keptIn(topology.withElements(Elements.of(direct)));
+        for (Element wanted : overriding) {
+            result = changed(result, result.find(wanted.id()).orElseThrow(), _ -> wanted);
         }
         return result;
     }

@@ -19,6 +19,7 @@ import org.quorate.model.ClusterElement;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Constraint;
 import org.quorate.model.Corosync;
+import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Elements;
@@ -153,6 +154,10 @@ public final class References {
 
     private Element withoutLostTargets(Element element) {
         return nodes.isEmpty() ? element : devices.withParameters(element, device -> FenceTargetEditor.INSTANCE.without(device, nodes));
+    }
+
+    Design withoutUncoveredTargets(Design design) {
+        return nodes.isEmpty() ? design : devices.withoutUncoveredLists(design, device -> FenceTargetEditor.INSTANCE.without(device, nodes));
     }
 
     /// Those that play nothing that goes, without what they expect of it.

@@ -74,6 +74,6 @@ public final class Removal {
                 .map(each -> done.find(each.id()).filter(each::equals).orElseGet(() -> lost.droppedFrom(each))).toList();
         Design after = design.withTopology(left.withElements(Elements.of(rest)).withCluster(lost.droppedFrom(left.cluster())))
                 .withDiagram(design.diagram().without(gone)).withScenarios(lost.kept(design.scenarios(), elements));
-        return GoalReferences.removed(elements, TaskReferences.removed(elements, after));
+        return GoalReferences.removed(elements, TaskReferences.removed(elements, lost.withoutUncoveredTargets(after)));
     }
 }

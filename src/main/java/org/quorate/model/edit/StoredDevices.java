@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.quorate.model.Components;
+import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.Elements;
 import org.quorate.model.Nv;
@@ -12,7 +13,6 @@ import org.quorate.model.Primitive;
 import org.quorate.model.Resolution;
 import org.quorate.model.Template;
 import org.quorate.model.Topology;
-import org.quorate.model.Value;
 
 /// Reads and edits fence devices as a design stores them: the agent and the parameters can be in the primitive or in its template.
 final class StoredDevices {
@@ -47,20 +47,26 @@ final class StoredDevices {
         if (device.isEmpty()) {
             return element;
         }
-        List<NvSet> parameters = change.apply(device.get()).instanceAttributes();
-        for (String name : inheritedAfter(device.get(), change)) {
-            if (NvSet.names(device.get().instanceAttributes(), name) && !NvSet.names(parameters, name)) {
-                // Without an empty value of its own, the device would get the targets of its template.
-                parameters = NvSet.with(parameters, name, Optional.of(Value.of("")));
-            }
-        }
-        return (Element) Components.with((Record) element, "instanceAttributes", parameters);
+        return (Element) Components.with((Record) element, "instanceAttributes", change.apply(device.get()).instanceAttributes());
     }
 
-    /// Returns the names of the parameters that the template of a device has after the same change.
-    private List<String> inheritedAfter(Primitive device, UnaryOperator<Primitive> change) {
-        List<NvSet> sets = topology.templateOf(device).flatMap(this::asDevice).map(change).map(Primitive::instanceAttributes)
-                .orElse(List.of());
-        return sets.stream().flatMap(set -> set.pairs().stream()).map(Nv::name).toList();
+    /// A device whose own list has lost its last node must not get the list of its template instead.
+    ///
+    /// @param edited the design after [#withParameters] with the same change for each object
+    Design withoutUncoveredLists(Design edited, UnaryOperator<Primitive> change) {
+        Design design = edited;
+        for (Primitive device : topology.fenceDevices().filter(each -> each.template().isPresent()).toList()) {
+            List<NvSet> wanted = change.apply(resolution.of(device)).instanceAttributes();
+            design = Changes.element(design, device.id(), Primitive.class, now -> withOnlyNamesOf(wanted, now));
+        }
+        return design;
+    }
+
+    private static Primitive withOnlyNamesOf(List<NvSet> wanted, Primitive device) {
+        List<NvSet> sets = device.instanceAttributes();
+        for (Nv pair : sets.stream().flatMap(set -> set.pairs().stream()).toList()) {
+            sets = NvSet.names(wanted, pair.name()) ? sets : NvSet.with(sets, pair.name(), Optional.empty());
+        }
+        return device.withInstanceAttributes(sets);
     }
 }

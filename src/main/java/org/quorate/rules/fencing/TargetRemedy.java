@@ -65,6 +65,6 @@ public final class TargetRemedy {
 
     private static Edit change(String label, FenceDevice device, Function<FenceTargets, Optional<Primitive>> edit) {
         return Remedy.change(label, device.primitive().id(), Primitive.class,
-                stored -> edit.apply(targets(device).storedAs(stored)).orElse(stored));
+                now -> edit.apply(FenceTargets.of(now, device.description())).orElse(now));
     }
 }

@@ -136,8 +136,7 @@ public final class FencingBuilder {
     }
 
     private Optional<Primitive> extended(FenceDevice device, Map<String, List<String>> outlets) {
-        FenceTargets targets =
-                FenceTargets.of(device.primitive(), device.description()).storedAs(draft.device(device.name()).orElseThrow());
+        FenceTargets targets = FenceTargets.of(draft.device(device.name()).orElseThrow(), device.description());
         if (outlets.entrySet().stream().anyMatch(node -> targets.add(node.getKey(), node.getValue()).isEmpty())) {
             return Optional.empty();
         }

@@ -26,15 +26,15 @@ import org.quorate.model.Primitive;
 public final class OutletFencing {
 
     private final Facts facts;
-    private final Function<ElementId, Primitive> stored;
+    private final Function<ElementId, Primitive> present;
     private final Consumer<Element> writer;
     /// The device with a host map of each PDU.
     private final Map<ElementId, FenceDevice> devices = new LinkedHashMap<>();
 
-    /// @param stored returns a device as the design stores it, with all changes so far
-    public OutletFencing(Facts facts, Function<ElementId, Primitive> stored, Consumer<Element> writer) {
+    /// @param present returns a device with its inherited values and all changes so far
+    public OutletFencing(Facts facts, Function<ElementId, Primitive> present, Consumer<Element> writer) {
         this.facts = facts;
-        this.stored = stored;
+        this.present = present;
         this.writer = writer;
         facts.fencing().devices().stream().filter(device -> device.agent() == FenceAgent.OUTLET)
                 .filter(device -> !device.ports().isEmpty() || !device.listed())
@@ -81,8 +81,7 @@ public final class OutletFencing {
     }
 
     private void writeHostMap(FenceDevice device, String node, Set<String> outlets) {
-        Primitive own = stored.apply(device.primitive().id());
-        FenceTargets targets = FenceTargets.of(device.primitive(), device.description()).storedAs(own);
+        FenceTargets targets = FenceTargets.of(present.apply(device.primitive().id()), device.description());
         Map<String, List<String>> ports = new LinkedHashMap<>();
         targets.named().stream().filter(other -> !other.equalsIgnoreCase(node)).forEach(other -> ports.put(other, List.of()));
         if (!outlets.isEmpty()) {

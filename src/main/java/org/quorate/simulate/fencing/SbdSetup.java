@@ -114,7 +114,7 @@ public final class SbdSetup {
             draft.put(FenceDevices.watchdog(draft.freeId(Primitive.class, Fencing.WATCHDOG), names));
         }
         present.filter(FenceDevice::listed).ifPresent(
-                device -> draft.changeDevice(device.name(), stored -> FenceTargets.of(device.primitive()).storedAs(stored).set(names)));
+                device -> draft.changeDevice(device.name(), now -> FenceTargets.of(now).set(names)));
     }
 
     /// The least fencing timeout for the wait of SBD, which is `msgwait` or `stonith-watchdog-timeout`. Both times are in ms.

@@ -12,10 +12,13 @@ import org.quorate.compose.table.DesignTable;
 import org.quorate.compose.table.Table;
 import org.quorate.compose.table.Table.Position;
 import org.quorate.compose.table.TableEdit;
+import org.quorate.designfile.DesignText;
 import org.quorate.model.AgentName;
 import org.quorate.model.Constraint;
+import org.quorate.model.Design;
 import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
+import org.quorate.model.Resolution;
 
 class ResourceTableTest {
 
@@ -29,6 +32,22 @@ class ResourceTableTest {
 
     private static Primitive db(TableEdit<DesignTable> edit) {
         return edit.table().design().topology().named(Primitive.class, "db").orElseThrow();
+    }
+
+    @Test
+    void aResourceThatSharesAChangedSetKeepsItsValues() {
+        Design shared = DesignText.draft("""
+                quorate: 9
+                cluster:
+                  resources:
+                    - {primitive: owner, agent: 'ocf:heartbeat:IPaddr2', parameters: [{id: shared, values: {nic: bond1}}]}
+                    - {primitive: user, agent: 'ocf:heartbeat:IPaddr2', parameters: [{sameAs: shared}]}
+                """).rest().orElseThrow().design();
+
+        Design after = TableEdit.enter(new ResourceTable(shared), at(0, "parameters"), "nic=eth9").table().design();
+
+        assertThat(new Resolution(after.topology()).topology().all(Primitive.class).flatMap(each -> each.parameter("nic").stream()))
+                .containsExactly("eth9", "bond1");
     }
 
     @Test

@@ -118,7 +118,8 @@ final class DifferenceTable {
         }
         if (!changed.isEmpty()) {
             String of = changed.size() == 1 ? changed.getFirst().name() : Count.of(changed.size(), "object");
-            session.commit(Edit.put("Change %s of %s".formatted(ElementEdits.inSentence(columns.get(column).title()), of), changed));
+            String label = "Change %s of %s".formatted(ElementEdits.inSentence(columns.get(column).title()), of);
+            session.commit(Edit.entered(label, changed));
         }
     }
 }

@@ -2,11 +2,8 @@ package org.quorate.app.panel.inspector;
 
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
-import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.quorate.app.panel.inspector.editor.Field;
 import org.quorate.app.panel.inspector.editor.Form;
@@ -24,7 +21,7 @@ import org.quorate.model.Info;
 import org.quorate.model.Intentions;
 import org.quorate.model.Machine;
 import org.quorate.model.Primitive;
-import org.quorate.model.Template;
+import org.quorate.model.Resolution;
 import org.quorate.model.Topology;
 import org.quorate.model.edit.Edit;
 import org.quorate.text.Count;
@@ -46,32 +43,33 @@ final class ElementEdits {
     }
 
     private static <R extends Record> Edit changing(Form<R> form, List<R> records, UnaryOperator<R> change, Design design) {
-        if (records.size() == 1) {
-            return of(form, (Element) records.getFirst(), (Element) change.apply(records.getFirst()), design);
-        }
         List<Element> changed = new ArrayList<>();
-        Set<String> what = new LinkedHashSet<>();
-        for (R before : records) {
+        Edit operations = Edit.of("", UnaryOperator.identity());
+        String what = "a field";
+        for (R stored : records) {
+            R before = InheritedOperations.shown(stored, design.topology());
             R after = change.apply(before);
             if (!((Element) before).name().equals(((Element) after).name())) {
-                throw new IllegalArgumentException("Each object needs a unique name.");
+                if (records.size() > 1) {
+                    throw new IllegalArgumentException("Each object needs a unique name.");
+                }
+                return renaming((Element) before, ((Element) after).name(), design);
             }
-            if (!before.equals(after)) {
-                what.add(what(form, before, after));
-                changed.add(withAgent((Element) before, (Element) after, design.topology()));
+            if (!before.equals(after) || records.size() == 1) {
+                what = changed.isEmpty() ? what(form, before, after) : what;
+                changed.add(withAgent((Element) stored, (Element) InheritedOperations.without(stored, after), design.topology()));
+                operations = operations.then(Edit.of("", each -> InheritedOperations.changed(each, before, after)));
             }
         }
-        return Edit.put("Change %s of %s".formatted(what.stream().findFirst().orElse("a field"), Count.of(changed.size(), "object")), changed);
+        String whose = records.size() == 1 ? changed.getFirst().name() : Count.of(changed.size(), "object");
+        return Edit.entered("Change %s of %s".formatted(what, whose), changed).then(operations);
     }
 
-    private static <R extends Record> Edit of(Form<R> form, Element before, Element after, Design design) {
-        if (!before.name().equals(after.name())) {
-            return switch (before instanceof Machine ? Naming.of(design, before.id(), after.name()) : Naming.alone(design, before.id(), after.name())) {
-                case Verdict.Offers offers -> offers.best().edit();
-                case Verdict.Refusal(String reason) -> throw new IllegalArgumentException(reason + ".");
-            };
-        }
-        return Edit.put("Change %s of %s".formatted(what(form, (Record) before, (Record) after), after.name()), withAgent(before, after, design.topology()));
+    private static Edit renaming(Element element, String name, Design design) {
+        return switch (element instanceof Machine ? Naming.of(design, element.id(), name) : Naming.alone(design, element.id(), name)) {
+            case Verdict.Offers offers -> offers.best().edit();
+            case Verdict.Refusal(String reason) -> throw new IllegalArgumentException(reason + ".");
+        };
     }
 
     /// A primitive that is made from a template has the template's agent and none of its own; on its own it keeps that agent.
@@ -81,8 +79,7 @@ final class ElementEdits {
         } else if (old.template().isPresent() == now.template().isPresent()) {
             return old.agent().equals(now.agent()) ? now : AgentChange.of(now.withAgent(old.agent()), now.agent());
         }
-        AgentName agent = now.template().isPresent() ? AgentName.OF_TEMPLATE
-                : topology.all(Template.class).filter(template -> old.template().equals(Optional.of(template.name()))).map(Template::agent).findFirst().orElse(now.agent());
+        AgentName agent = now.template().isPresent() ? AgentName.OF_TEMPLATE : topology.withInheritedAgent(old).agent();
         return now.withAgent(agent);
     }
 
@@ -90,7 +87,8 @@ final class ElementEdits {
     static Edit of(Forms forms, Design before, Design after) {
         return Edit.of("Change " + what(forms, before, after) + " of the design", design -> design.withInfo(after.info()).withSettings(after.settings())
                 .withScenarios(after.scenarios()).withGoals(after.goals())
-                .withTopology(new Topology(design.topology().elements(), after.topology().cluster(), after.topology().intentions())));
+                .withTopology(new Resolution(design.topology())
+                        .keptIn(new Topology(design.topology().elements(), after.topology().cluster(), after.topology().intentions()))));
     }
 
     /// The field itself, not the part of the design that has it.

@@ -37,7 +37,7 @@ final class ElementForm<R extends Record> {
     }
 
     void show() {
-        editor.showAll(present());
+        editor.showAll(present().stream().map(each -> InheritedOperations.shown(each, session.design().topology())).toList());
     }
 
     private void commit(UnaryOperator<R> change) {

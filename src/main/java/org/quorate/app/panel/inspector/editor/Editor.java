@@ -19,6 +19,10 @@ public interface Editor<T> {
     default void about(List<? extends Record> records) {
     }
 
+    /// Tells once which component of these records the value is.
+    default void edits(String component) {
+    }
+
     void show(T value);
 
     /// Shows what several objects have.

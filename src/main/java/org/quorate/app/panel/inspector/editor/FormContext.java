@@ -9,7 +9,6 @@ import org.quorate.agents.AgentCatalogue;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
-import org.quorate.model.Primitive;
 import org.quorate.model.Topology;
 
 /// What forms may ask about their surroundings.
@@ -24,11 +23,6 @@ public record FormContext(Supplier<Topology> topology, Consumer<ElementId> go, S
 
     public FormContext editing(Collection<ElementId> ids) {
         return new FormContext(topology, go, agents, feed, facts, Set.copyOf(ids));
-    }
-
-    /// Returns a primitive with the agent of its template, and any other record as it is.
-    public Record withInheritedAgent(Record record) {
-        return record instanceof Primitive primitive ? topology.get().withInheritedAgent(primitive) : record;
     }
 
     /// The elements of some types, in the order of the design.

@@ -172,6 +172,7 @@ public final class RecordEditor<R extends Record> implements WideEditor<R> {
     private <T> Editor<T> bind(String component, EditorType<T> type, FormContext context) {
         Editor<T> editor = type.create(context, change -> changes.make(record ->
                 Components.with(record, component, change.apply(part(record, component)))));
+        editor.edits(component);
         editor.node().setId("field-" + component);
         bound.add(new Bound<>(component, editor));
         return editor;

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -58,6 +59,10 @@ public final class KnownParameters implements WideEditor<List<NvSet>> {
     private final Set<String> wanted = new LinkedHashSet<>();
     private List<? extends Record> owners = List.of();
     private List<List<NvSet>> values = List.of();
+    private String component = "";
+    private List<InheritedValues> inherited = List.of();
+    /// The inherited values that the fields show while they are empty.
+    private Map<Parameter, String> prompts = Map.of();
     private boolean shownBefore;
 
     /// Which parameters the owner of the sets can have.
@@ -100,7 +105,13 @@ public final class KnownParameters implements WideEditor<List<NvSet>> {
 
     @Override
     public void about(List<? extends Record> records) {
-        owners = records.stream().map(context::withInheritedAgent).toList();
+        inherited = records.stream().map(owner -> new InheritedValues(owner, component, context.facts().get())).toList();
+        owners = inherited.stream().map(InheritedValues::resolved).toList();
+    }
+
+    @Override
+    public void edits(String name) {
+        component = name;
     }
 
     @Override
@@ -112,8 +123,12 @@ public final class KnownParameters implements WideEditor<List<NvSet>> {
         boolean inUse = rows.isFocusWithin() && names(editors.keySet()).equals(names(shown));
         if (rows.getChildren().isEmpty() || !inUse && !List.copyOf(editors.keySet()).equals(shown)) {
             rebuild(shown);
+        } else if (!prompts(editors.keySet()).equals(prompts)) {
+            Optional<Parameter> focused = editors.keySet().stream().filter(each -> editors.get(each).node().isFocusWithin()).findFirst();
+            rebuild(List.copyOf(editors.keySet()));
+            focused.ifPresent(this::focus);
         }
-        editors.forEach((parameter, editor) -> editor.showAll(values.stream().map(value -> value(value, parameter.name())).toList()));
+        editors.forEach((parameter, editor) -> editor.showAll(ownValues(parameter.name())));
         search.offer(!addable("").isEmpty());
         if (!shownBefore && isMoreThanFields()) {
             unfoldSets();
@@ -131,12 +146,37 @@ public final class KnownParameters implements WideEditor<List<NvSet>> {
         sets.showNothing(hint);
     }
 
+    /// A value that does not count leaves its field to the inherited one.
+    private List<Optional<Value>> ownValues(String name) {
+        List<Optional<Value>> own = new ArrayList<>();
+        for (int i = 0; i < values.size(); i++) {
+            Optional<Value> value = value(values.get(i), name);
+            boolean isOverridden = value.isPresent() && i < inherited.size() && inherited.get(i).overrides(name, value.get());
+            own.add(isOverridden ? Optional.empty() : value);
+        }
+        return own;
+    }
+
+    private Map<Parameter, String> prompts(Collection<Parameter> parameters) {
+        Map<Parameter, String> all = new LinkedHashMap<>();
+        for (Parameter parameter : parameters) {
+            List<Optional<String>> ofEach = inherited.stream().map(each -> each.prompt(parameter)).distinct().toList();
+            if (ofEach.stream().anyMatch(Optional::isPresent)) {
+                all.put(parameter, ofEach.size() == 1 ? ofEach.getFirst().orElseThrow() : MIXED + " (inherited)");
+            }
+        }
+        return all;
+    }
+
     private static Set<String> names(Collection<Parameter> parameters) {
         return parameters.stream().map(Parameter::name).collect(Collectors.toSet());
     }
 
     private void rebuild(List<Parameter> shown) {
         Map<Parameter, Editor<Optional<Value>>> kept = new LinkedHashMap<>(editors);
+        Map<Parameter, String> former = prompts;
+        prompts = prompts(shown);
+        kept.keySet().removeIf(parameter -> !Objects.equals(former.get(parameter), prompts.get(parameter)));
         editors.clear();
         boolean divided = headed && !owners.isEmpty() && owners.getFirst() instanceof Primitive primitive
                 && context.topology().get().isFenceDevice(primitive);
@@ -145,8 +185,7 @@ public final class KnownParameters implements WideEditor<List<NvSet>> {
             List<Parameter> here = shown.stream().filter(each -> !divided || Section.ofFenceParameter(each.name()) == section).toList();
             FormRows fields = new FormRows();
             here.forEach(parameter -> fields.add(ParameterLabels.of(parameter.name()) + (parameter.isSecret() ? " (secret name)" : ""),
-                    parameter.name() + "\n" + ParameterEditor.meaning(parameter),
-                    editor(parameter, kept), isShort(parameter) ? FormRows.Size.SHORT : FormRows.Size.USUAL));
+                    help(parameter), editor(parameter, kept), isShort(parameter) ? FormRows.Size.SHORT : FormRows.Size.USUAL));
             if (!divided) {
                 sections.add(fields);
             } else if (!here.isEmpty() || section == Section.BEHAVIOUR) {
@@ -156,16 +195,23 @@ public final class KnownParameters implements WideEditor<List<NvSet>> {
         rows.getChildren().setAll(sections);
     }
 
+    private String help(Parameter parameter) {
+        String ifEmpty = prompts.containsKey(parameter) ? "\nIf empty: " + prompts.get(parameter) : "";
+        return parameter.name() + "\n" + ParameterEditor.meaning(parameter) + ifEmpty;
+    }
+
     private Editor<Optional<Value>> editor(Parameter parameter, Map<Parameter, Editor<Optional<Value>>> kept) {
+        EditorType<Optional<Value>> type = prompts.containsKey(parameter) ? ParameterEditor.of(parameter.asOptional(), prompts.get(parameter))
+                : ParameterEditor.of(parameter);
         Editor<Optional<Value>> editor = kept.containsKey(parameter) ? kept.get(parameter)
-                : ParameterEditor.of(parameter).create(context, change -> set(parameter.name(), change));
+                : type.create(context, change -> set(parameter.name(), change));
         editor.node().setId("parameter-" + parameter.name());
         editors.put(parameter, editor);
         return editor;
     }
 
-    private static boolean isShort(Parameter parameter) {
-        return parameter.type() != ParameterType.STRING && parameter.type() != ParameterType.SELECT;
+    private boolean isShort(Parameter parameter) {
+        return !prompts.containsKey(parameter) && parameter.type() != ParameterType.STRING && parameter.type() != ParameterType.SELECT;
     }
 
     private void set(String name, UnaryOperator<Optional<Value>> change) {
@@ -185,6 +231,7 @@ public final class KnownParameters implements WideEditor<List<NvSet>> {
                 .forEach(parameter -> shown.putIfAbsent(parameter.name(), parameter));
         values.stream().flatMap(value -> plain(value).stream()).flatMap(set -> set.pairs().stream()).filter(KnownParameters::isPlain)
                 .forEach(pair -> shown.putIfAbsent(pair.name(), describe(pair.name())));
+        inherited.stream().flatMap(each -> each.names().stream()).forEach(name -> shown.putIfAbsent(name, describe(name)));
         all.stream().filter(parameter -> wanted.contains(parameter.name())).forEach(parameter -> shown.putIfAbsent(parameter.name(), parameter));
         if (isOfCluster()) {
             // The attribute sets show them.

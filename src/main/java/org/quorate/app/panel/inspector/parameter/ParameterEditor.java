@@ -50,13 +50,16 @@ public final class ParameterEditor {
     }
 
     public static String prompt(Parameter parameter) {
+        if (parameter.isSecret()) {
+            return "secret name";
+        }
         return parameter.preset().map(preset -> preset + " (default)").orElse(parameter.required() ? "required" : "not set");
     }
 
     /// @param prompt what is so when it is not set
     public static EditorType<Optional<Value>> of(Parameter parameter, String prompt) {
         if (parameter.isSecret()) {
-            return Editors.line(SECRET, "secret name");
+            return Editors.line(SECRET, prompt);
         }
         return switch (parameter.type()) {
             case BOOLEAN -> choice(List.of("true", "false"), prompt);

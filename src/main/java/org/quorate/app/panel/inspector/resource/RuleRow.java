@@ -19,7 +19,7 @@ final class RuleRow extends VBox {
     RuleRow(ResourceContext context, LocationConstraint first) {
         constraint = first;
         field = new RuleField(context.session()::facts,
-                typed -> context.session().commit(Edit.put("Change rule of " + constraint.name(), typed.in(constraint))));
+                typed -> context.session().commit(Edit.entered("Change rule of " + constraint.name(), List.of(typed.in(constraint)))));
         Hyperlink details = new Hyperlink("Show details");
         details.setOnAction(_ -> context.forms().go().accept(constraint.id()));
         Button remove = Buttons.icon("remove-rule", "mdi2c-close", "Remove rule",
