@@ -9,7 +9,7 @@
 #   push    applies new.xml in one step. Review it first:  pcs -f new.xml config
 # Before setup, prepare each machine with the script of 'quorate export --format hosts'.
 
-# shellcheck disable=SC2016,SC2088,SC2317    # values of the design are not meant to expand
+# shellcheck disable=SC2016,SC2034,SC2088,SC2317    # values of the design are not meant to expand
 set -euo pipefail
 umask 077
 
@@ -100,6 +100,8 @@ fill_secrets() {
     xml=$(<"$1")
     for secret in "${@:2}"; do
         variable=${secret#*=}
+        [[ $xml == *"QUORATE-SECRET(${secret%=*})"* ]] || continue
+        [[ -n ${!variable-} ]] || { echo "Set the secret, and try again:  read -rs $variable; export $variable" >&2; return 1; }
         value=$(sed 's/&/\&amp;/g; s/</\&lt;/g; s/"/\&quot;/g' <<<"${!variable}")
         xml=${xml//"QUORATE-SECRET(${secret%=*})"/"$value"}
     done

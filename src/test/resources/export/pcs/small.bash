@@ -28,6 +28,7 @@ ADDRESSES=(10.0.0.1 10.0.0.2)
 QNETD_HOST=''
 MANUAL_OPTIONS=()
 SECRETS=(SECRET_BMC)
+HARMLESS=(config ip pcmk_host_list remote-node server stonith-timeout username)
 FORCED=()
 
 auth() {

@@ -61,6 +61,11 @@ public final class DescriptionSlips {
         return String.join("; ", usable);
     }
 
+    /// Whether a description that has no syntax errors has a statement with this verb.
+    public static boolean uses(String written, Verb verb) {
+        return AgentStatement.parseAll(statements(written, _ -> {}), Verb.ofProfiles()).stream().anyMatch(each -> each.verb() == verb);
+    }
+
     private static List<String> separated(String statement, Consumer<String> warn) {
         if (FREE_TEXT.matcher(statement).matches()) {
             return List.of(statement);

@@ -1,54 +1,32 @@
 package org.quorate.agents;
 
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.quorate.agents.OptionList.Option;
 import org.quorate.agents.StoredValue.Part;
 import org.quorate.model.AgentKind;
 import org.quorate.model.AgentName;
-import org.quorate.model.CibRule;
-import org.quorate.model.ColocationConstraint;
-import org.quorate.model.Components;
-import org.quorate.model.Element;
-import org.quorate.model.FencingLevel;
-import org.quorate.model.Nv;
+import org.quorate.model.Design;
 import org.quorate.model.Topology;
 
 /// Decides which values of a configuration may be shown. A value is shown only if it is known to be harmless: from the metadata of its
 /// agent, the catalogue, a profile, `agents/harmless.txt` or its form. Each option within a value is judged separately.
 public final class Disclosure {
 
+    /// `name=value` in a line of any configuration, also as the attributes of an nvpair. Group 2 is the value.
+    private static final Pattern PAIR = Pattern.compile("(?<![\\w-])([\\w-]++)(?:\" value)?=(?=(\"[^\"]*+|'[^']*+|\\S*+))");
+
     private final AgentDescriptions descriptions;
-    /// The node attributes that decide placement or fencing.
-    private final Set<String> usedAttributes = new HashSet<>();
-    private final Set<String> names = new HashSet<>();
-    private final HarmlessForms forms = new HarmlessForms(names);
+    private final KnownNames names;
+    private final HarmlessForms forms;
 
     public Disclosure(Topology topology) {
         descriptions = AgentDescriptions.of(topology);
-        names.add(topology.cluster().name());
-        Components.contains(topology.cluster(), this::learn);
-        for (Element element : topology.elements()) {
-            names.add(element.name());
-            Components.contains(element, this::learn);
-        }
-    }
-
-    /// Returns false, so that the search visits everything.
-    private boolean learn(Object part) {
-        switch (part) {
-            case CibRule rule -> rule.scoreAttribute().ifPresent(usedAttributes::add);
-            case CibRule.NodeExpression expression -> usedAttributes.add(expression.attribute());
-            case FencingLevel.AttributeTarget target -> usedAttributes.add(target.attribute());
-            case ColocationConstraint colocation -> colocation.nodeAttribute().ifPresent(usedAttributes::add);
-            case Nv pair when pair.name().equals("remote-node") -> pair.text().ifPresent(names::add);
-            default -> {
-            }
-        }
-        return false;
+        names = new KnownNames(topology);
+        forms = new HarmlessForms(names::isName);
     }
 
     /// Returns the parts that are not known to be harmless, in their order. The [#passwords] are among them.
@@ -60,6 +38,9 @@ public final class Disclosure {
         List<Option> options;
         if (HarmlessWords.OPTIONS.has(value.name())) {
             options = OptionList.of(value.text());
+            if (HarmlessWords.COMMAND.has(value.name()) && isDeclared(value)) {
+                options = options.stream().filter(option -> !isProgram(option) || passwords.contains(value.part(option, true))).toList();
+            }
         } else if (isDeclared(value)) {
             options = value.text().contains("://") ? OptionList.ofQuery(value.text()) : List.of();
         } else {
@@ -68,6 +49,35 @@ public final class Disclosure {
         }
         return options.stream().filter(option -> passwords.contains(value.part(option, true)) || !isHarmless(value, option))
                 .map(option -> value.part(option, passwords.contains(value.part(option, true)))).toList();
+    }
+
+    private static boolean isProgram(Option option) {
+        return option.start() == 0 && option.name().isEmpty();
+    }
+
+    /// Whether the name alone shows that a value is no password, unless the value has options or a login within it.
+    public boolean hasHarmlessName(StoredValue value) {
+        boolean isKnown = isDeclared(value) || HarmlessWords.NAME.has(value.name());
+        return isKnown && !HarmlessWords.OPTIONS.has(value.name()) && !SecretParameters.isSecret(value.name());
+    }
+
+    /// Returns a line that belongs to no known object as far as it can be shown: up to its first value that is not known to be harmless.
+    public static String upToWithheld(String line) {
+        Disclosure disclosure = new Disclosure(Design.EMPTY.topology());
+        StoredValue whole = new StoredValue("", Optional.empty(), false, "", line);
+        int password = SecretParameters.positions(line, true).min(Integer::compare).orElse(line.length());
+        int other = OptionList.of(line).stream().filter(option -> option.name().startsWith("-") && !disclosure.isHarmless(whole, option))
+                .mapToInt(Option::start).min().orElse(line.length());
+        for (MatchResult pair : PAIR.matcher(line).results().toList()) {
+            StoredValue value = new StoredValue("", Optional.empty(), false, pair.group(1), pair.group(2).replaceFirst("^[\"']", ""));
+            if (SecretParameters.isSecret(value.name())) {
+                password = Math.min(password, pair.end());
+            } else if (pair.end() < other && !disclosure.withheld(value).isEmpty()) {
+                other = pair.end();
+            }
+        }
+        int end = Math.min(password, other);
+        return end == line.length() ? line : line.substring(0, end) + (end == password ? "(secret)" : "(withheld)");
     }
 
     /// Returns the parts whose name or form says that they are passwords. No knowledge of the design changes that.
@@ -109,7 +119,7 @@ public final class Disclosure {
     private boolean isDeclared(StoredValue value) {
         String name = value.name();
         return Stream.of(OptionCatalogue.values()).anyMatch(options -> options.find(name).isPresent())
-                || value.agent().map(agent -> declares(agent, name)).orElseGet(() -> usedAttributes.contains(name));
+                || value.agent().map(agent -> declares(agent, name)).orElseGet(() -> names.isUsedAttribute(name));
     }
 
     private boolean declares(AgentName agent, String parameter) {

@@ -1,6 +1,6 @@
 package org.quorate.agents;
 
-import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /// Recognises the values that show what they are: numbers, addresses, paths, well-known words, names of the design, and lists of these.
@@ -23,10 +23,10 @@ final class HarmlessForms {
     private static final Pattern BETWEEN_ITEMS = Pattern.compile("[\\s,;]+");
     private static final Pattern WITHIN_ITEM = Pattern.compile(":");
 
-    private final Set<String> names;
+    private final Predicate<String> isName;
 
-    HarmlessForms(Set<String> names) {
-        this.names = names;
+    HarmlessForms(Predicate<String> isName) {
+        this.isName = isName;
     }
 
     boolean clear(String value) {
@@ -36,6 +36,6 @@ final class HarmlessForms {
 
     /// An option such as `--verbose` is a word only among options.
     private boolean isKnown(String text) {
-        return names.contains(text) || FORM.matcher(text).matches() || !text.startsWith("-") && HarmlessWords.WORD.has(text);
+        return FORM.matcher(text).matches() || (!text.startsWith("-") && HarmlessWords.WORD.has(text)) || isName.test(text);
     }
 }

@@ -10,6 +10,7 @@ import org.quorate.text.DataFile;
 final class HarmlessWords {
 
     static final HarmlessWords OPTIONS = new HarmlessWords("options");
+    static final HarmlessWords COMMAND = new HarmlessWords("command");
     static final HarmlessWords PAIRS = new HarmlessWords("pairs");
     static final HarmlessWords DOUBTFUL = new HarmlessWords("doubtful");
     static final HarmlessWords NAME = new HarmlessWords("name");

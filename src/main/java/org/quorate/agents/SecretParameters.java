@@ -1,6 +1,5 @@
 package org.quorate.agents;
 
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -22,8 +21,6 @@ public final class SecretParameters {
 
     private static final Pattern ALERT_NAME = Pattern.compile("(?i)(.*[_-])?(webhook([_-]?url)?|key|auth|credentials?)|.*token");
 
-    private static final Pattern PAIR = Pattern.compile("(?<![\\w-])([\\w-]++)(?:\" value)?=");
-
     private SecretParameters() {
     }
 
@@ -43,25 +40,6 @@ public final class SecretParameters {
     public static boolean isSecretOfAlert(String parameter, String value) {
         return isSecret(parameter, value) || EmbeddedSecrets.areInAlert(value)
                 || ALERT_NAME.matcher(parameter).matches() && !value.isEmpty() && EmbeddedSecrets.isOpen(value);
-    }
-
-    /// For scripts: what the whole name of a secret parameter matches, in the syntax that Java and Python share.
-    public static String namePattern() {
-        return NAME.pattern();
-    }
-
-    /// For scripts, in that syntax: what is found in each value with a password within it, and in some that only look so.
-    public static String valuePattern() {
-        return "(?i)(" + WORDS + ")[\"']?\\s*[=:]\\s*\\S|--[\\w-]*(" + WORDS + ")\\s+\\S|://[^/@\\s]*:[^/@\\s]+@|"
-                + "https?://\\S*(hook|[@=]|/\\S*[a-z0-9]{6})|(^|\\s)(-p\\S|-[uU]\\s*\\S+[:%]\\S)|user(name)?=[^\\s,]+%|" + LOGIN.pattern();
-    }
-
-    /// A line as far as it can be shown: up to its first password.
-    public static String upToSecret(String line) {
-        Stream<Integer> named = PAIR.matcher(line).results().filter(pair -> isSecret(pair.group(1))).map(MatchResult::end);
-        Stream<Integer> within = Stream.of(WITHIN, LOGIN).flatMap(form -> form.matcher(line).results()).map(found -> found.start(1));
-        return Stream.of(named, within, EmbeddedSecrets.positions(line, true)).flatMap(starts -> starts).min(Integer::compare)
-                .map(end -> line.substring(0, end) + "(secret)").orElse(line);
     }
 
     /// Returns the start of each password within a value.

@@ -11,6 +11,7 @@ import org.quorate.app.panel.preview.PreviewPanel;
 import org.quorate.app.shell.Notices;
 import org.quorate.designfile.NewFolder;
 import org.quorate.designfile.OutputFiles;
+import org.quorate.designfile.Passwords;
 import org.quorate.export.deployment.Deployment;
 import org.quorate.profile.Places;
 import org.quorate.spreadsheet.CsvText;
@@ -26,7 +27,7 @@ record ExportSaving(DesignStore store, Dialogs dialogs, Notices notices) impleme
         dialogs.exportFile("Save export", text.name(), kinds, store.folder())
                 .ifPresent(file -> {
                     try {
-                        OutputFiles outputs = Places.ofUser().outputFiles().holding(store.present().design());
+                        OutputFiles outputs = Places.ofUser().outputFiles(Passwords.of(store.present().design()));
                         Optional<String> kept = text.script() ? outputs.writeScript(file, text.text())
                                 : isTable ? CsvExport.write(file, "Flows", CsvText.rows(text.text()))
                                 : outputs.writeText(file, text.text());

@@ -2,6 +2,7 @@ package org.quorate.cib;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -56,6 +57,11 @@ public final class SecretPlaceholder {
 
     public static Stream<String> namesIn(String text) {
         return FORM.matcher(text).results().map(found -> found.group(1)).filter(ElementId::isValid);
+    }
+
+    /// Replaces each placeholder for whose name there is a text.
+    public static String filled(String text, Function<String, Optional<String>> textByName) {
+        return FORM.matcher(text).replaceAll(found -> Matcher.quoteReplacement(textByName.apply(found.group(1)).orElse(found.group())));
     }
 
     /// Whether a text with placeholders can become the other text.

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.quorate.agents.Disclosure;
 import org.quorate.agents.StoredValue;
 import org.quorate.agents.StoredValue.Part;
@@ -34,9 +35,9 @@ public final class Secrets {
         });
     }
 
-    /// Replaces the passwords that a design contains.
-    public Design withoutPasswords(Design design) {
-        return design.withTopology(StoredValues.changed(design.topology(), value -> replaced(value, Disclosure.passwords(value))));
+    /// Replaces the chosen parts of each value.
+    public Design replaced(Design design, Function<StoredValue, List<Part>> parts) {
+        return design.withTopology(StoredValues.changed(design.topology(), value -> replaced(value, parts.apply(value))));
     }
 
     /// Replaces all that is not known to be harmless. Different texts get different names, also in several calls.
@@ -47,8 +48,7 @@ public final class Secrets {
         Set<String> storedTexts = Set.copyOf(WithheldValues.texts(stored.topology()));
         Disclosure disclosure = new Disclosure(imported.topology().withOwnAgents(agents));
         reserveNames(imported);
-        return imported.withTopology(StoredValues.changed(imported.topology(),
-                value -> replaced(value, disclosure.withheld(value).stream().filter(part -> !storedTexts.contains(part.text())).toList())));
+        return replaced(imported, value -> disclosure.withheld(value).stream().filter(part -> !storedTexts.contains(part.text())).toList());
     }
 
     /// Keeps new secrets from getting the name of one in a design.

@@ -18,19 +18,29 @@ public final class WithheldValues {
     private WithheldValues() {
     }
 
-    /// Returns the texts that must not be shown.
-    public static List<String> texts(Topology topology) {
+    /// Returns the parts that must not be shown.
+    public static List<Part> parts(Topology topology) {
         Disclosure disclosure = new Disclosure(topology);
         Stream<Part> parts = StoredValues.of(topology).stream().flatMap(value -> disclosure.withheld(value).stream());
-        Stream<String> corosyncKey = Stream.ofNullable(topology.cluster().corosync().totem().get("key"));
-        return Stream.concat(parts.map(Part::text), corosyncKey.filter(key -> !key.isEmpty() && !SecretPlaceholder.isIn(key))).toList();
+        Stream<Part> corosyncKey = Stream.ofNullable(topology.cluster().corosync().totem().get("key"))
+                .filter(key -> !key.isEmpty() && !SecretPlaceholder.isIn(key)).map(key -> new Part("corosync-key", 0, key, true));
+        return Stream.concat(parts, corosyncKey).toList();
+    }
+
+    /// Returns their texts.
+    public static List<String> texts(Topology topology) {
+        return parts(topology).stream().map(Part::text).toList();
+    }
+
+    /// Returns what is shown instead of a part.
+    public static String mask(Part part) {
+        return part.isPassword() ? SECRET : WITHHELD;
     }
 
     /// Returns a copy that may be shown; the same instance if nothing is withheld.
     public static Topology masked(Topology topology) {
         Disclosure disclosure = new Disclosure(topology);
-        return StoredValues.changed(topology,
-                value -> value.replacing(disclosure.withheld(value), part -> part.isPassword() ? SECRET : WITHHELD));
+        return StoredValues.changed(topology, value -> value.replacing(disclosure.withheld(value), WithheldValues::mask));
     }
 
     /// Returns a copy for the user's own screen, with a mask in the place of each password; the same instance if there is none.

@@ -1,11 +1,8 @@
 package org.quorate.cli;
 
 import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,7 +11,6 @@ import java.util.Optional;
 import org.quorate.agents.RuntimeValues;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.work.Lazy;
-import org.quorate.cib.Secrets;
 import org.quorate.cib.XmlElement;
 import org.quorate.cli.output.ImportedLines;
 import org.quorate.cli.output.Location;
@@ -25,7 +21,7 @@ import org.quorate.compose.consequences.Consequences;
 import org.quorate.designfile.DesignFile;
 import org.quorate.designfile.DesignText;
 import org.quorate.designfile.FollowingDevices;
-import org.quorate.designfile.OutputFiles;
+import org.quorate.designfile.Passwords;
 import org.quorate.designfile.yaml.Comments;
 import org.quorate.designfile.yaml.Place;
 import org.quorate.export.change.RemovedNodes;
@@ -109,39 +105,39 @@ final class DesignFiles {
     private final boolean usesStatus;
     private final boolean partly;
     private final Optional<InputLog> log;
-    /// The design whose values the written files contain.
-    private final Design source;
 
     DesignFiles(Streams streams) {
-        this(streams, false, false, Optional.empty(), Design.EMPTY);
+        this(streams, false, false, Optional.empty());
     }
 
-    private DesignFiles(Streams streams, boolean usesStatus, boolean partly, Optional<InputLog> log, Design source) {
+    private DesignFiles(Streams streams, boolean usesStatus, boolean partly, Optional<InputLog> log) {
         this.streams = streams;
         this.usesStatus = usesStatus;
         this.partly = partly;
         this.log = log;
-        this.source = source;
     }
 
     /// The same for a command that reads a CIB's status, and so does not say that it is left out.
     DesignFiles usingStatus() {
-        return new DesignFiles(streams, true, partly, log, source);
+        return new DesignFiles(streams, true, partly, log);
     }
 
     /// The same, but lines of a listing that are not understood are left out.
     DesignFiles partly() {
-        return new DesignFiles(streams, usesStatus, true, log, source);
+        return new DesignFiles(streams, usesStatus, true, log);
     }
 
     /// The same, but messages wait in a log.
     DesignFiles logging(InputLog held) {
-        return new DesignFiles(streams, usesStatus, partly, Optional.of(held), source);
+        return new DesignFiles(streams, usesStatus, partly, Optional.of(held));
     }
 
-    /// The same for writing files that contain the values of a design, and therefore its passwords.
-    DesignFiles holding(Design design) {
-        return new DesignFiles(streams, usesStatus, partly, log, design);
+    Concealment concealment() {
+        return new Concealment(this);
+    }
+
+    Outputs outputs(Passwords passwords) {
+        return new Outputs(streams, Places.ofUser().outputFiles(passwords));
     }
 
     Named read(String name) throws Refusal, IOException, UnusableFileException {
@@ -205,30 +201,6 @@ final class DesignFiles {
             tell(waiting.getFirst().name(), imported);
             waiting.clear();
         }
-    }
-
-    /// Returns a design as it may be stored or exported. One from a cluster's files gets secrets for all that may be a password.
-    Named concealed(Named design) {
-        return design.isImported() ? design.with(concealed(design.name(), design.design(), Design.EMPTY)) : design;
-    }
-
-    /// @param stored the design that the files were imported into
-    Design concealed(String name, Design imported, Design stored) {
-        Secrets secrets = new Secrets();
-        Design concealed = secrets.concealed(imported, stored, ProfileOption.usable(imported, name).agents());
-        tell(name, secrets.notice().stream().toList());
-        return concealed;
-    }
-
-    /// The same for both sides of a change script.
-    Pair concealed(Pair pair) {
-        Secrets secrets = new Secrets();
-        Map<String, String> agents = ProfileOption.usable(pair.after(), pair.designFile()).agents();
-        Design stored = !pair.isOfCluster() ? pair.before() : pair.leadsToCluster() ? Design.EMPTY : pair.after();
-        Design before = pair.isOfCluster() ? secrets.concealed(pair.before(), stored, agents) : pair.before();
-        Design after = pair.leadsToCluster() ? secrets.concealed(pair.after(), stored, agents) : pair.after();
-        tell(pair.designFile(), secrets.notice().stream().toList());
-        return new Pair(before, after, pair.status(), pair.designFile(), pair.isOfCluster(), pair.leadsToCluster());
     }
 
     /// Two designs to be compared. One that comes from the files of a cluster keeps of the other what such files do not say: machines, racks,
@@ -390,36 +362,21 @@ final class DesignFiles {
 
     /// @throws Refusal if a file is there that is no design: an import is never overwritten by a design
     void write(String name, Named edited) throws Refusal, IOException {
-        Named design = concealed(edited);
+        Named design = concealment().of(edited);
+        String text = DesignText.write(design.design(), design.comments());
+        Outputs outputs = outputs(Passwords.of(design.design()));
         if (name.equals(STANDARD)) {
-            streams.out().print(DesignText.write(design.design(), design.comments()));
+            outputs.writeText(name, text, false);
             return;
         }
         requireDesign(name);
         Path path = Path.of(name);
-        if (!isInput(path, design.files().stream().map(NamedText::name).toList())) {
-            holding(design.design()).writeText(name, DesignText.write(design.design(), design.comments()), false);
-            return;
+        if (isInput(path, design.files().stream().map(NamedText::name).toList())) {
+            Optional<NamedText> read = design.files().stream().filter(each -> each.name().equals(FileNames.of(path))).findFirst();
+            outputs.save(path, read.map(NamedText::text), text);
+        } else {
+            outputs.writeText(name, text, false);
         }
-        Path turn = path.resolveSibling("." + path.getFileName() + ".lock");
-        if (!Files.isWritable(path.toAbsolutePath().getParent())) {
-            save(path, design);
-            return;
-        }
-        // Of two commands at once the second waits here, and sees that the file is another one. A lock on the file itself would end with the
-        // first reading of it.
-        try (FileChannel file = FileChannel.open(turn, StandardOpenOption.CREATE, StandardOpenOption.WRITE); FileLock _ = file.lock()) {
-            save(path, design);
-        } finally {
-            Files.deleteIfExists(turn);
-        }
-    }
-
-    private void save(Path file, Named design) throws IOException {
-        Optional<NamedText> read = design.files().stream().filter(each -> each.name().equals(FileNames.of(file))).findFirst();
-        OutputFiles outputs = Places.ofUser().outputFiles().holding(design.design())
-                .expecting(target -> read.isEmpty() || isStill(target, read.get().text()));
-        outputs.saveDesign(file, DesignText.write(design.design(), design.comments())).ifPresent(this::warn);
     }
 
     /// Whether an existing file is one of the inputs, however it is spelled.
@@ -432,73 +389,11 @@ final class DesignFiles {
         return false;
     }
 
-    private static boolean isStill(Path file, String text) {
-        try {
-            return DesignFile.readText(file).equals(text);
-        } catch (IOException | UnusableFileException changed) {
-            return false;
-        }
-    }
-
     /// @throws Refusal if a file is there that is no design
     void requireDesign(String name) throws Refusal, IOException {
         Path path = Path.of(name);
         if (Files.isDirectory(path) || Files.exists(path) && Files.size(path) > 0 && !DesignFile.isDesign(path)) {
             throw new Refusal(name + " is not a design file and was not overwritten. Specify an output file with -o DESIGN.");
         }
-    }
-
-    /// Writes what was made of a design. A script gets the right to be run.
-    ///
-    /// @throws Refusal if a design is there: an export never replaces one
-    void export(String name, String text, boolean executable) throws Refusal, IOException {
-        requireNoDesign(name);
-        writeText(name, text, executable);
-    }
-
-    /// @throws Refusal if a design is there
-    void requireNoDesign(String name) throws Refusal, IOException {
-        if (!name.equals(STANDARD) && DesignFile.isDesign(Path.of(name))) {
-            throw new Refusal(name + " is a design file and was not overwritten. Choose another name for the export.");
-        }
-    }
-
-    /// Writes the new text of a design to the file that it was read from.
-    void rewrite(String name, String read, String text) throws IOException {
-        if (name.equals(STANDARD)) {
-            writeText(name, text, false);
-        } else {
-            Places.ofUser().outputFiles().holding(source).expecting(target -> isStill(target, read))
-                    .rewrite(Path.of(name), text).ifPresent(this::warn);
-        }
-    }
-
-    /// Writes an export that is not text.
-    ///
-    /// @throws Refusal if a design is there
-    void export(String name, byte[] content) throws Refusal, IOException {
-        if (name.equals(STANDARD)) {
-            streams.out().write(content);
-            streams.out().flush();
-        } else {
-            requireNoDesign(name);
-            Places.ofUser().outputFiles().write(Path.of(name), content).ifPresent(this::warn);
-        }
-    }
-
-    /// Writes a text to an output file. A script gets the right to be run.
-    void writeText(String name, String text, boolean executable) throws IOException {
-        if (name.equals(STANDARD)) {
-            streams.out().print(text);
-            streams.out().flush();
-            return;
-        }
-        OutputFiles outputs = Places.ofUser().outputFiles().holding(source);
-        Optional<String> kept = executable ? outputs.writeScript(Path.of(name), text) : outputs.writeText(Path.of(name), text);
-        kept.ifPresent(this::warn);
-    }
-
-    private void warn(String message) {
-        streams.err().println("warning: " + Terminal.line(message));
     }
 }

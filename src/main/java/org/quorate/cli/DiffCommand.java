@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.cli.output.DiffReport;
 import org.quorate.cli.output.Streams;
 import org.quorate.cli.output.Terminal;
+import org.quorate.designfile.Passwords;
 import org.quorate.diff.Comparison;
 import org.quorate.export.ExportOptions;
 import org.quorate.finding.UnusableFileException;
@@ -74,7 +75,7 @@ final class DiffCommand implements Callable<Integer> {
             throw new Refusal("--runner applies only to --format pcs.");
         }
         DesignFiles.Pair read = files.readPair(inputs.get(0), inputs.get(1));
-        DesignFiles.Pair pair = format == Format.pcs ? files.concealed(read) : read;
+        DesignFiles.Pair pair = format == Format.pcs ? files.concealment().of(read) : read;
         Checker checker = search.apply(ProfileOption.checkerOf(pair.after(), pair.designFile(), streams));
         Comparison comparison = pair.isOfCluster() && !clearsSettings
                 ? Comparison.keepingSettings(pair.before(), pair.after(), Status.of(pair.status()), checker)
@@ -90,7 +91,8 @@ final class DiffCommand implements Callable<Integer> {
             if (format == Format.text && name.equals("-")) {
                 report.print(streams.text());
             } else {
-                files.export(name, format == Format.json ? report.json() : report.text(streams.display()), false);
+                String text = format == Format.json ? report.json() : report.text(streams.display());
+                files.outputs(Passwords.NONE).export(name, text, false);
             }
         }
         return comparison.isSame() ? ExitCode.FINE : ExitCode.FOUND;
@@ -113,14 +115,15 @@ final class DiffCommand implements Callable<Integer> {
         }
         comparison.interruptions().forEach(sentence -> streams.notes().println("warning: " + Terminal.line(sentence)));
         comparison.errors().forEach(error -> streams.err().println("error: " + Terminal.line(error)));
+        Outputs outputs = files.outputs(Passwords.of(comparison.before(), comparison.after()));
         if (runner == null) {
-            files.holding(comparison.after()).export(name, scriptText(comparison, comparison.scriptOptions()), true);
+            outputs.export(name, scriptText(comparison, comparison.scriptOptions()), true);
             return;
         }
         RunnerFile runnerFile = new RunnerFile(runner);
         String text = scriptText(comparison, comparison.scriptOptions().withRunner(runnerFile.fileName()));
         runnerFile.write(files, name, inputs);
-        files.holding(comparison.after()).export(name, text, true);
+        outputs.export(name, text, true);
         runnerFile.adviceFor(name).ifPresent(advice -> streams.notes().println("info: " + Terminal.line(advice)));
     }
 

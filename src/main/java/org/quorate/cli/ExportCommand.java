@@ -14,6 +14,7 @@ import org.quorate.analysis.effective.Observed;
 import org.quorate.cli.output.Streams;
 import org.quorate.cli.output.Terminal;
 import org.quorate.designfile.DesignText;
+import org.quorate.designfile.Passwords;
 import org.quorate.drawing.goals.GoalOverview;
 import org.quorate.drawing.scene.Overlay;
 import org.quorate.drawing.shape.Palette;
@@ -65,7 +66,7 @@ final class ExportCommand implements Callable<Integer> {
     private static final String PCS = "pcs";
     private static final String REPORT = "report";
     private static final List<String> WITHOUT_HARDWARE = List.of("cib", "pcs", "crmsh");
-    private static final List<String> WITH_VALUES = List.of("cib", "pcs", "crmsh", "ansible", "corosync", "hosts");
+    private static final List<String> WITHOUT_VALUES = List.of("svg", "drawio", "flows", "firewall");
     private static final String PNG = "png";
     private static final String PDF = "pdf";
     private static final String CSV = "csv";
@@ -186,7 +187,7 @@ final class ExportCommand implements Callable<Integer> {
         }
         Exporter exporter = Exporters.named(format).orElseThrow(() -> new Refusal("Format " + format + " does not exist. Use one of: "
                 + String.join(", ", formats())));
-        DesignFiles.Named named = files.concealed(read());
+        DesignFiles.Named named = files.concealment().of(read());
         Checker checker = checker(named);
         Design design = checker.described(targeted(named.design()));
         ExportOptions chosen = options(design, checker);
@@ -212,7 +213,7 @@ final class ExportCommand implements Callable<Integer> {
         if (runnerFile != null) {
             runnerFile.write(files, file, inputs);
         }
-        DesignFiles writer = WITH_VALUES.contains(format) ? files.holding(design) : files;
+        Outputs writer = files.outputs(WITHOUT_VALUES.contains(format) ? Passwords.NONE : Passwords.of(design));
         writer.export(file, result.text(), format.equals(PCS) || format.equals(HostsExporter.FORMAT));
         if (format.equals(PCS) && PcsExporter.isGuarded(options)) {
             streams.notes().println("runner: SHA-256 " + Runner.checksum());
@@ -278,14 +279,14 @@ final class ExportCommand implements Callable<Integer> {
     }
 
     private void write(byte[] bytes) throws Refusal, IOException {
-        files.export(output == null ? DesignFiles.STANDARD : output, bytes);
+        files.outputs(Passwords.NONE).export(output == null ? DesignFiles.STANDARD : output, bytes);
     }
 
     /// The document that a review ends with.
     private int report() throws Refusal, IOException, UnusableFileException {
         DesignFiles.Named read = files.usingStatus().readOne(inputs);
         // The report describes the design that an import would store. A comparison needs the real values, and withholds them itself.
-        DesignFiles.Named named = since.isEmpty() ? files.concealed(read) : read;
+        DesignFiles.Named named = since.isEmpty() ? files.concealment().of(read) : read;
         boolean isImported = named.comments().text().isEmpty();
         String text = isImported ? DesignText.print(named.design(), named.comments()) : named.comments().text();
         Checker checker = checker(named);

@@ -6,6 +6,7 @@ import java.util.concurrent.Callable;
 import org.quorate.cli.output.Streams;
 import org.quorate.cli.output.Terminal;
 import org.quorate.designfile.DesignText;
+import org.quorate.designfile.Passwords;
 import org.quorate.finding.UnusableFileException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -48,7 +49,7 @@ final class FormatCommand implements Callable<Integer> {
                 isFound = true;
             } else if (!check && (isOther || input.equals("-"))) {
                 files.tell(input, expand ? design.warnings() : DesignText.movedByFormat(design));
-                files.holding(design.design()).rewrite(input, design.comments().text(), formatted);
+                files.outputs(Passwords.of(design.design())).rewrite(input, design.comments().text(), formatted);
             }
         }
         return isFound ? ExitCode.FOUND : ExitCode.FINE;

@@ -118,7 +118,7 @@ final class ImportCommand implements Callable<Integer> {
     }
 
     private Design concealed(Design imported, Design stored) {
-        return keepSecrets ? imported : files.logging(log).concealed(output, imported, stored);
+        return keepSecrets ? imported : files.logging(log).concealment().of(output, imported, stored);
     }
 
     private static RecordedTimes recorded(List<NamedText> texts) throws UnusableFileException {

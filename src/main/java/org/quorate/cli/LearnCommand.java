@@ -16,6 +16,7 @@ import org.quorate.cli.output.Streams;
 import org.quorate.cli.output.Terminal;
 import org.quorate.designfile.DesignFile;
 import org.quorate.designfile.DesignText;
+import org.quorate.designfile.Passwords;
 import org.quorate.finding.Similar;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.lesson.Draft;
@@ -146,9 +147,9 @@ final class LearnCommand implements Callable<Integer> {
         try {
             String lesson = Draft.of(broken.design(), good.design()).text();
             Files.createDirectories(folder);
-            DesignFile.writeText(folder.resolve("lesson.yaml"), lesson);
-            DesignFile.writeText(folder.resolve("start.yaml"), broken.comments().text(), broken.design());
-            DesignFile.writeText(folder.resolve("solution.yaml"), good.comments().text(), good.design());
+            DesignFile.writeText(folder.resolve("lesson.yaml"), lesson, Passwords.NONE);
+            DesignFile.writeText(folder.resolve("start.yaml"), broken.comments().text(), Passwords.of(broken.design()));
+            DesignFile.writeText(folder.resolve("solution.yaml"), good.comments().text(), Passwords.of(good.design()));
             streams.err().println(Terminal.line(
                     "Replace the placeholders in capitals in %s. Then run: quorate learn --prove %s"
                             .formatted(folder.resolve("lesson.yaml"), folder)));
@@ -167,7 +168,7 @@ final class LearnCommand implements Callable<Integer> {
         if (!file.equals(DesignFiles.STANDARD) && Files.exists(Path.of(file))) {
             throw new Refusal(file + " already exists. Choose another name, or delete it first.");
         }
-        files.writeText(file, folder.startText(), false);
+        files.outputs(Passwords.of(folder.start())).writeText(file, folder.startText(), false);
     }
 
     /// What cannot be used is said, and the others are scored.

@@ -3,21 +3,19 @@ package org.quorate.cli;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.quorate.cib.WithheldValues;
 import org.quorate.cli.output.Streams;
 import org.quorate.cli.output.Terminal;
 import org.quorate.designfile.AtomicWrite;
 import org.quorate.designfile.DesignFile;
 import org.quorate.designfile.DesignMerge;
 import org.quorate.designfile.DesignText;
+import org.quorate.designfile.Passwords;
 import org.quorate.designfile.yaml.TreeMerge.Side;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
@@ -66,24 +64,20 @@ final class MergeCommand implements Callable<Integer> {
                 String text = merge.text(Side.OURS);
                 DesignText.Parsed merged = DesignText.parse("the merged design", text);
                 List<String> clashes = clashes(merged.design(), merge.sides());
-                write(merge.areSidesFormatted() ? DesignText.format(merged) : text, merged.design());
+                write(merge.areSidesFormatted() ? DesignText.format(merged) : text, Passwords.of(merged.design()));
                 clashes.forEach(
                         clash -> streams.err().println(Terminal.line("The merge introduces an error that neither version has: " + clash)));
                 return clashes.isEmpty() ? ExitCode.FINE : ExitCode.FOUND;
             }
             merge.conflicts().forEach(conflict -> streams.err().println(Terminal.line("Conflict: both versions changed " + conflict)));
-            write(marked(merge), withMostPasswords(merge.sides()));
+            write(marked(merge), Passwords.of(merge.sides().toArray(Design[]::new)));
         } catch (UnusableFileException apart) {
             // A file that is not even text ends the command here, with one message.
             List<String> texts = List.of(text(base), text(ours), text(theirs));
             Commands.ended(apart, streams);
-            write(GitMerge.of(texts.get(0), texts.get(1), texts.get(2)).orElseThrow(MergeCommand::withoutGit), Design.EMPTY);
+            write(GitMerge.of(texts.get(0), texts.get(1), texts.get(2)).orElseThrow(MergeCommand::withoutGit), Passwords.UNKNOWN);
         }
         return ExitCode.FOUND;
-    }
-
-    private static Design withMostPasswords(List<Design> sides) {
-        return Collections.max(sides, Comparator.comparingInt(side -> WithheldValues.texts(side.topology()).size()));
     }
 
     /// Also reads a text that has conflict markers.
@@ -109,11 +103,11 @@ final class MergeCommand implements Callable<Integer> {
     }
 
     /// Without -o as git's own merge does it: git has what was there.
-    private void write(String text, Design source) throws IOException {
+    private void write(String text, Passwords passwords) throws IOException {
         if (output == null) {
-            AtomicWrite.replace(Path.of(ours), text, WithheldValues.texts(source.topology()));
+            AtomicWrite.replace(Path.of(ours), text, passwords);
         } else {
-            files.holding(source).writeText(output, text, false);
+            files.outputs(passwords).writeText(output, text, false);
         }
     }
 

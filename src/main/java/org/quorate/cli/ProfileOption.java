@@ -74,7 +74,7 @@ final class ProfileOption {
     /// and `merge` on copies in other folders.
     static Checker checkerOf(Design design, String file, Streams streams) {
         try {
-            return withoutOption().checker(design, FileNames.path(file), slip -> streams.err().println(warning(slip)));
+            return Profiles.ofUser().checker(design, FileNames.path(file), slip -> streams.err().println(warning(slip)));
         } catch (IOException | UnusableFileException unusable) {
             streams.err().println(warning("The profile cannot be used, so its rules are skipped. " + unusable.getMessage()));
             return usable(design, file);
@@ -83,11 +83,7 @@ final class ProfileOption {
 
     /// Returns the checker with the design's profile, or without it if it is unusable.
     static Checker usable(Design design, String file) {
-        return withoutOption().usable(design, FileNames.path(file));
-    }
-
-    private static Profiles withoutOption() {
-        return new Profiles(RuleCatalogue.standard(), Optional.empty(), Places.ofUser().profile());
+        return Profiles.ofUser().usable(design, FileNames.path(file));
     }
 
     /// The rules that count for every design.

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import org.quorate.designfile.AtomicWrite;
 import org.quorate.designfile.DesignFile;
+import org.quorate.designfile.Passwords;
 import org.quorate.export.pcs.Runner;
 
 /// The file that `--runner FILE` writes in addition to the script.
@@ -40,14 +41,14 @@ final class RunnerFile {
         if (DesignFiles.isInput(path, inputs)) {
             throw new Refusal(name + " is an input of this command. Choose another name for --runner.");
         }
-        files.requireNoDesign(name);
+        Outputs.requireNoDesign(name);
         if (!script.equals(DesignFiles.STANDARD)) {
-            files.requireNoDesign(script);
+            Outputs.requireNoDesign(script);
             requireOtherThan(Path.of(script));
             AtomicWrite.requireWritable(Path.of(script));
         }
         if (!DesignFile.holds(path, Runner.text().getBytes(StandardCharsets.UTF_8))) {
-            files.writeText(name, Runner.text(), false);
+            files.outputs(Passwords.NONE).writeText(name, Runner.text(), false);
         }
     }
 

@@ -21,7 +21,6 @@ import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -52,38 +51,37 @@ public final class AtomicWrite {
 
     private final Path target;
     private final Path directory;
-    /// The texts in the content that may be passwords.
-    private final List<String> passwords;
+    private final Passwords passwords;
 
-    private AtomicWrite(Path target, List<String> passwords) {
+    private AtomicWrite(Path target, Passwords passwords) {
         this.target = target;
         this.passwords = passwords;
         this.directory = target.toAbsolutePath().getParent();
     }
 
-    /// Writes one of Quorate's own files: no backup is kept, and the last writer wins.
+    /// Writes one of Quorate's own files: only its owner can read it, no backup is kept, and the last writer wins.
     ///
     /// @throws IOException with a sentence for users; the file is as it was, and no temporary file is left
     public static void replace(Path file, byte[] content) throws IOException {
-        write(file, content, List.of(), Optional.empty());
+        write(file, content, Passwords.UNKNOWN, Optional.empty());
     }
 
     /// The same for a text, in UTF-8.
     public static void replace(Path file, String text) throws IOException {
-        replace(file, text, List.of());
+        replace(file, text, Passwords.UNKNOWN);
     }
 
-    /// The same for a text that contains these passwords.
-    public static void replace(Path file, String text, List<String> passwords) throws IOException {
+    /// The same for a text that other users may read, unless it has passwords.
+    public static void replace(Path file, String text, Passwords passwords) throws IOException {
         write(file, text.getBytes(StandardCharsets.UTF_8), passwords, Optional.empty());
     }
 
     /// Writes a user's file, unless another program changes it meanwhile.
-    static void write(Path file, byte[] content, List<String> passwords, Backup backup) throws IOException {
+    static void write(Path file, byte[] content, Passwords passwords, Backup backup) throws IOException {
         write(file, content, passwords, Optional.of(backup));
     }
 
-    private static void write(Path file, byte[] content, List<String> passwords, Optional<Backup> backup) throws IOException {
+    private static void write(Path file, byte[] content, Passwords passwords, Optional<Backup> backup) throws IOException {
         try {
             new AtomicWrite(followed(file.toAbsolutePath()), passwords).write(content, backup);
         } catch (ChangedException changed) {
@@ -96,7 +94,7 @@ public final class AtomicWrite {
     /// Tries the steps of [#write] that can be refused, and changes nothing.
     public static void requireWritable(Path file) throws IOException {
         try {
-            Files.delete(new AtomicWrite(followed(file.toAbsolutePath()), List.of()).createTemporary());
+            Files.delete(new AtomicWrite(followed(file.toAbsolutePath()), Passwords.NONE).createTemporary());
         } catch (IOException | ReadOnlyFileSystemException wrong) {
             throw new IOException(FileTrouble.sentence("written", file, wrong), wrong);
         }
@@ -162,7 +160,7 @@ public final class AtomicWrite {
             throw new AccessDeniedException(target.toString());
         }
         // An existing file may be private.
-        return passwords.isEmpty() && !Files.exists(target) ? Files.createFile(hidden()) : createPrivate(hidden());
+        return !passwords.mayExist() && !Files.exists(target) ? Files.createFile(hidden()) : createPrivate(hidden());
     }
 
     private static Path createPrivate(Path file) throws IOException {
@@ -184,11 +182,10 @@ public final class AtomicWrite {
 
     /// The owner of a file that already has all the passwords has chosen who may read them.
     private boolean gainsPassword() throws IOException {
-        if (passwords.isEmpty() || !Files.isReadable(target)) {
-            return !passwords.isEmpty();
+        if (!passwords.mayExist() || !Files.isReadable(target)) {
+            return passwords.mayExist();
         }
-        String old = new String(Files.readAllBytes(target), StandardCharsets.UTF_8);
-        return !passwords.stream().allMatch(old::contains);
+        return !passwords.areAllIn(new String(Files.readAllBytes(target), StandardCharsets.UTF_8));
     }
 
     private Path hidden() {
@@ -245,7 +242,7 @@ public final class AtomicWrite {
         Path copy = hidden();
         try {
             if (!kept.equals(target)) {
-                copy(target, copy, !passwords.isEmpty());
+                copy(target, copy, passwords.mayExist());
             }
             if (!before.equals(Files.readAttributes(target, STAMP)) && !DesignFile.holds(target, content)) {
                 throw new ChangedException();

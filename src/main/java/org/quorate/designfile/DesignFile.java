@@ -14,7 +14,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.quorate.cib.WithheldValues;
 import org.quorate.designfile.yaml.Comments;
 import org.quorate.finding.FileProblem;
 import org.quorate.finding.Severity;
@@ -49,7 +48,7 @@ public final class DesignFile {
     public static void write(Path file, Design design, Comments comments) throws IOException {
         String text = withByteOrderMarkOf(file, DesignText.write(design, comments));
         if (!holds(file, text.getBytes(StandardCharsets.UTF_8))) {
-            writeText(file, text, design);
+            writeText(file, text, Passwords.of(design));
         }
     }
 
@@ -70,13 +69,8 @@ public final class DesignFile {
     }
 
     /// Writes any text the same way. For a file that the user names as the output, use [OutputFiles].
-    public static void writeText(Path file, String text) throws IOException {
-        writeText(file, text, Design.EMPTY);
-    }
-
-    /// The same for a text that contains the values of a design, and therefore its passwords.
-    public static void writeText(Path file, String text, Design source) throws IOException {
-        AtomicWrite.write(file, text.getBytes(StandardCharsets.UTF_8), WithheldValues.texts(source.topology()), old -> backup(old, text));
+    public static void writeText(Path file, String text, Passwords passwords) throws IOException {
+        AtomicWrite.write(file, text.getBytes(StandardCharsets.UTF_8), passwords, old -> backup(old, text));
     }
 
     /// Lets the owner of a file run it.

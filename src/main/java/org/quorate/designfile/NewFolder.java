@@ -25,16 +25,16 @@ public final class NewFolder {
     public static Path create(Path parent, String name, List<Entry> entries, Design source) throws IOException {
         Path folder = parent.resolve(Identifiers.unique(name, 2, each -> !Files.exists(parent.resolve(each), LinkOption.NOFOLLOW_LINKS)));
         try {
-            return fillAndRename(Files.createTempDirectory(parent, ".quorate-"), entries, folder, source);
+            return fillAndRename(Files.createTempDirectory(parent, ".quorate-"), entries, folder, Passwords.of(source));
         } catch (IOException | ReadOnlyFileSystemException failure) {
             throw new IOException(FileTrouble.sentence("written", folder, failure), failure);
         }
     }
 
-    private static Path fillAndRename(Path temporary, List<Entry> entries, Path folder, Design source) throws IOException {
+    private static Path fillAndRename(Path temporary, List<Entry> entries, Path folder, Passwords passwords) throws IOException {
         try {
             for (Entry entry : entries) {
-                DesignFile.writeText(temporary.resolve(entry.name()), entry.text(), source);
+                DesignFile.writeText(temporary.resolve(entry.name()), entry.text(), passwords);
                 if (entry.isExecutable()) {
                     DesignFile.makeExecutable(temporary.resolve(entry.name()));
                 }

@@ -10,8 +10,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.quorate.cib.WithheldValues;
-import org.quorate.model.Design;
 
 /// Writes exports, designs and other results without losing the user's files.
 ///
@@ -21,14 +19,15 @@ public final class OutputFiles {
 
     private final OutputChecksums checksums;
     private final Predicate<Path> isAsRead;
-    private final List<String> passwords;
+    private final Passwords passwords;
 
     /// @param checksumFile records what Quorate wrote; without it, every replaced file gets a numbered copy
-    public OutputFiles(Path checksumFile) {
-        this(new OutputChecksums(checksumFile), _ -> true, List.of());
+    /// @param passwords if the files may contain one, only their owner can read them
+    public OutputFiles(Path checksumFile, Passwords passwords) {
+        this(new OutputChecksums(checksumFile), _ -> true, passwords);
     }
 
-    private OutputFiles(OutputChecksums checksums, Predicate<Path> isAsRead, List<String> passwords) {
+    private OutputFiles(OutputChecksums checksums, Predicate<Path> isAsRead, Passwords passwords) {
         this.checksums = checksums;
         this.isAsRead = isAsRead;
         this.passwords = passwords;
@@ -37,11 +36,6 @@ public final class OutputFiles {
     /// Saves an edited file only if it still has the content that was read. The test is part of the write, so no change slips past it.
     public OutputFiles expecting(Predicate<Path> isAsRead) {
         return new OutputFiles(checksums, isAsRead, passwords);
-    }
-
-    /// Writes files that contain the values of a design. If one may be a password, only the owner can read the files.
-    public OutputFiles holding(Design design) {
-        return new OutputFiles(checksums, isAsRead, WithheldValues.texts(design.topology()));
     }
 
     /// Returns a message for the user if a numbered copy was kept.
@@ -128,7 +122,7 @@ public final class OutputFiles {
         for (int number = 1;; number++) {
             Path copy = numbered(target, number);
             try {
-                AtomicWrite.copy(source, copy, !passwords.isEmpty());
+                AtomicWrite.copy(source, copy, passwords.mayExist());
                 return copy;
             } catch (FileAlreadyExistsException taken) {
                 if (Files.isRegularFile(copy, LinkOption.NOFOLLOW_LINKS) && Files.isReadable(copy) && Files.mismatch(source, copy) < 0) {

@@ -49,13 +49,17 @@ public final class Prerequisites {
     /// @param written the objects in the export
     /// @param text    the export
     public static List<String> of(Topology topology, Set<ElementId> written, String text) {
+        String step = "Replace each " + PLACEHOLDER + " placeholder below with its password, and escape the special characters in it.";
+        return of(topology, written, text.contains(PLACEHOLDER + "(") ? List.of(step) : List.of());
+    }
+
+    /// @param forSecrets the steps that supply the secrets
+    public static List<String> of(Topology topology, Set<ElementId> written, List<String> forSecrets) {
         Prerequisites needs = new Prerequisites(topology, written);
         List<String> steps = new ArrayList<>(needs.remoteSteps());
         needs.existingObjects().ifPresent(steps::add);
         needs.agents().ifPresent(steps::add);
-        if (text.contains(PLACEHOLDER + "(")) {
-            steps.add("Replace each " + PLACEHOLDER + " placeholder below with its password, and escape the special characters in it.");
-        }
+        steps.addAll(forSecrets);
         if (needs.written.stream().anyMatch(element -> element instanceof Resource || element instanceof Constraint)) {
             steps.add("Find out which running services this restarts or moves, also ones that it does not name: quorate diff CIB DESIGN");
         }

@@ -4,6 +4,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.quorate.model.ElementId;
 import org.quorate.model.edit.Edit;
 
@@ -70,6 +71,15 @@ public record Finding(String rule, Severity severity, String message, List<Eleme
     public Finding with(Counterexample example) {
         return new Finding(rule, severity, message, subjects, because, fixes, meant, each, caseId, target, traits, parts,
                 Optional.of(example));
+    }
+
+    /// Applies a function to each text for users.
+    public Finding reworded(UnaryOperator<String> change) {
+        UnaryOperator<Edit> ofEdit = edit -> new Edit(change.apply(edit.label()), edit.mergeKey(), edit.change(), edit.assumed());
+        List<Fix> newFixes = fixes.stream().map(fix -> new Fix(change.apply(fix.label()), ofEdit.apply(fix.edit()), fix.choice())).toList();
+        List<Finding> newParts = parts.stream().map(part -> part.reworded(change)).toList();
+        return new Finding(rule, severity, change.apply(message), subjects, because.stream().map(change).toList(), newFixes,
+                meant.map(ofEdit), each, caseId, target, traits, newParts, counterexample);
     }
 
     public Finding withoutFixes() {

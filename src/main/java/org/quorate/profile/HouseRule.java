@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.effective.Known;
-import org.quorate.cib.WithheldValues;
 import org.quorate.finding.Severity;
 import org.quorate.rules.Harm;
 import org.quorate.rules.Problem;
@@ -50,27 +49,17 @@ record HouseRule(String id, Severity severity, Optional<Harm> harm, String says,
         return subjects.in(facts).filter(subject -> where.entrySet().stream().allMatch(entry -> {
             Known<String> fact = subject.fact(entry.getKey());
             return !fact.isUnknown() && entry.getValue().holds(fact.value());
-        })).flatMap(subject -> broken(subject, facts));
+        })).flatMap(this::broken);
     }
 
-    private Stream<Problem> broken(Subject subject, Facts facts) {
+    private Stream<Problem> broken(Subject subject) {
         List<String> wrong = require.entrySet().stream().flatMap(entry -> {
             Known<String> fact = subject.fact(entry.getKey());
             return fact.isUnknown() || entry.getValue().holds(fact.value()) ? Stream.empty()
-                    : Stream.of("%s is %s; expected: %s.".formatted(entry.getKey(), shown(entry.getKey(), fact, facts), entry.getValue()));
+                    : Stream.of("%s is %s; expected: %s.".formatted(entry.getKey(), fact.value().orElse("not set"), entry.getValue()));
         }).toList();
         String message = "%s violates a custom rule: %s".formatted(subject.called(), says);
         Problem problem = Problem.of(message, subject.elements()).because(wrong).withCase("requirement");
         return wrong.isEmpty() ? Stream.empty() : Stream.of(subject.value().map(problem::atValue).orElse(problem));
-    }
-
-    /// A key with a dot reads a parameter or an attribute.
-    private static String shown(String key, Known<String> fact, Facts facts) {
-        List<String> withheld = !key.contains(".") ? List.of()
-                : facts.keep(Withheld.class, "", () -> new Withheld(WithheldValues.texts(facts.topology()))).texts();
-        return fact.value().map(text -> withheld.stream().anyMatch(text::contains) ? WithheldValues.WITHHELD : text).orElse("not set");
-    }
-
-    private record Withheld(List<String> texts) {
     }
 }

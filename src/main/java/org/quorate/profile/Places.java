@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import org.quorate.designfile.OutputFiles;
+import org.quorate.designfile.Passwords;
 import org.quorate.platform.FileNames;
 import org.quorate.platform.HomeFolder;
 import org.quorate.platform.OperatingSystem;
@@ -77,8 +78,8 @@ public record Places(Path config, Path state) {
     }
 
     /// Writes exports, and records them here.
-    public OutputFiles outputFiles() {
-        return new OutputFiles(state.resolve("output-checksums"));
+    public OutputFiles outputFiles(Passwords passwords) {
+        return new OutputFiles(state.resolve("output-checksums"), passwords);
     }
 
     public Path openFiles() {

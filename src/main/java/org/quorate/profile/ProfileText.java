@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentDescriptions;
 import org.quorate.agents.DescriptionSlips;
+import org.quorate.agents.Verb;
 import org.quorate.designfile.form.Field;
 import org.quorate.designfile.form.Form;
 import org.quorate.designfile.form.FormatVersion;
@@ -123,8 +124,10 @@ final class ProfileText {
         if (root instanceof Mapping mapping) {
             mapping.value("quorate").filter(version -> !isReadable(version)).ifPresent(version -> reading.problem(version,
                     "Unsupported profile format. Use quorate: %d, or remove the line.".formatted(FormatVersion.CURRENT)));
+            int format = mapping.value("quorate").filter(ProfileText::isReadable)
+                    .map(version -> Integer.parseInt(((Scalar) version).text())).orElse(FormatVersion.CURRENT);
             mapping.value("agents").filter(Mapping.class::isInstance).map(Mapping.class::cast)
-                    .ifPresent(agents -> agents.entries().forEach(agent -> checkAgent(agent, reading)));
+                    .ifPresent(agents -> agents.entries().forEach(agent -> checkAgent(agent, format, reading)));
         }
         return PROFILE.read(root, "The profile", reading);
     }
@@ -134,10 +137,14 @@ final class ProfileText {
                 && Integer.parseInt(number.text()) <= FormatVersion.CURRENT;
     }
 
-    private static void checkAgent(Entry agent, Reading reading) {
+    private static void checkAgent(Entry agent, int format, Reading reading) {
         if (agent.value() instanceof Scalar statements) {
             try {
                 AgentDescriptions.bundled().with(Map.of(agent.name(), statements.text()));
+                if (format < FormatVersion.OF_HARMLESS_PARAMETERS && DescriptionSlips.uses(statements.text(), Verb.HARMLESS)) {
+                    reading.problem(statements, "harmless requires format version %1$d. Set 'quorate: %1$d' in the first line."
+                            .formatted(FormatVersion.OF_HARMLESS_PARAMETERS));
+                }
             } catch (IllegalArgumentException malformed) {
                 reading.problem(statements, "%s: %s".formatted(agent.name(), malformed.getMessage()));
             }

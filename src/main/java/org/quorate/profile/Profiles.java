@@ -32,6 +32,11 @@ import org.quorate.rules.catalogue.RuleCatalogue;
 /// @param own   where the user's may be
 public record Profiles(Rules standard, Optional<Path> given, Path own) {
 
+    /// Those of whoever runs the program, if no profile was asked for.
+    public static Profiles ofUser() {
+        return new Profiles(RuleCatalogue.standard(), Optional.empty(), Places.ofUser().profile());
+    }
+
     /// Returns the checker for lessons, whose goals must not depend on the learner's profile.
     public static Checker forLessons() {
         return new Checker(RuleCatalogue.standard());

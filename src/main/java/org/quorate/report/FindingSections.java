@@ -2,19 +2,14 @@ package org.quorate.report;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
-import org.quorate.export.pcs.command.Secrets;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
 import org.quorate.model.Elements;
-import org.quorate.model.Primitive;
-import org.quorate.model.Value;
 import org.quorate.rules.ActivatingFixes;
 import org.quorate.rules.FindingEntry;
 import org.quorate.rules.Harm;
 import org.quorate.text.Count;
-import org.quorate.text.Ranges;
 import org.quorate.text.Sentence;
 
 /// Lists the findings as `check` does: those to fix in a table, and the others in a list.
@@ -114,23 +109,9 @@ final class FindingSections {
             lines.add(Html.of("li", finding.message() + " ", finding.because().stream().map(sentence -> sentence + " ").toList(),
                     Html.of("small", "Fix: " + remedies(entry) + " ", others(entry), rules(entry))));
         }
-        passwords().ifPresent(text -> lines.add(Html.of("li", text)));
+        PasswordNote.of(review).ifPresent(lines::add);
         boolean isInfo = review.notes().stream().allMatch(entry -> entry.severity() == Severity.INFO);
         String heading = isInfo ? "Info findings" : "Findings that do not hold up the signature";
         return lines.isEmpty() ? List.of() : List.of(Html.of("h2", heading), Html.of("ul", lines));
-    }
-
-    /// The import has replaced them by names; the cluster still has them.
-    private Optional<List<Object>> passwords() {
-        List<String> owners = review.changes().map(changes -> changes.comparison().before()).orElse(review.design()).topology()
-                .all(Primitive.class).filter(primitive -> primitive.instanceAttributes().stream().flatMap(set -> set.pairs().stream())
-                        .anyMatch(pair -> pair.value() instanceof Value.Secret || pair.text().filter(Secrets::hasPlaceholder).isPresent()))
-                .map(Primitive::name).toList();
-        return owners.isEmpty() || !review.isOfCluster() ? Optional.empty()
-                : Optional.of(List.of(("Passwords are set as parameters of %s. Anyone with a copy of the CIB can read them, "
-                        + "unless that copy masks them as ****. The design and this report do not contain the passwords. ")
-                        .formatted(Ranges.of(owners)),
-                        Html.of("small", "Fix: If an unmasked copy was shared, change the passwords. Keep the new ones out of the CIB "
-                                + "with a fence agent's password_script or with cibsecret.")));
     }
 }

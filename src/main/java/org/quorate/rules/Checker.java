@@ -269,6 +269,11 @@ public final class Checker {
     }
 
     private CheckResult apply(Rule rule, Design design, Facts facts) {
+        return WithheldQuotes.maskedIn(facts,
+                each -> unmasked(rule, each == facts ? design : design.withTopology(each.asWritten()), each));
+    }
+
+    private CheckResult unmasked(Rule rule, Design design, Facts facts) {
         if (isOmitted(rule)) {
             return new CheckResult(List.of(), List.of(), List.of());
         }

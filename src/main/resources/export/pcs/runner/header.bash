@@ -10,6 +10,7 @@
 #   PHASES             the phases that the design has
 #   NODES              the id and the name of each cluster node
 #   SECRETS            the names of the variables that hold secrets
+#   HARMLESS           the parameters of the design that hold no password, so a plan can show their present values
 #   FORCED             a sentence for each pcs command that needs --force
 #   configuration      builds the work copy by calling heading, new, new_xml or new_cib
 # If the design specifies the addresses of its nodes, the script also defines:

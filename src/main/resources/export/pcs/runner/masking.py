@@ -7,23 +7,16 @@ HIDDEN_NAMES_FILE = "hidden"
 # A shorter secret is masked only where it is a whole value
 SHORTEST_SECRET_WITHIN = 8
 
-SECRET_WORDS = (
-    r"password|passwd|passphrase|passcode|pass|pwd|secret|secret[_-]?key|private[_-]?key|api[_-]?key|token"
-    r"|secret[_-]access[_-]key|erlang[_-]cookie|(?:db|require|admin|root)pass"
+# The attributes that Pacemaker passes on unread, and the description
+FREE_TEXT = ("options", "run-command", "description")
+# Options, a login or a URL can contain a password in any parameter
+COMPOUND = re.compile(r"[=@%]|://|(^|\s)-\D")
+# The names that suggest a password, so that no form clears their value
+DOUBTFUL_NAME = re.compile(r"(?i)pass|pw|secret|token|cookie|community|cred|key|psk|salt|seed|pin\b|auth|code|otp|sig")
+HARMLESS_WORD = re.compile(
+    r"(?i)[+-]?(\d{1,19}(\.\d{1,6}){0,3}([kmgt]b?|ms|s|min|h|%)?|infinity)|/(etc|var|usr|opt|srv|dev|run|mnt)/[\w./-]*"
+    r"|true|false|yes|no|on|off|started|stopped|(un)?promoted|master|slave|ignore|stop|block|freeze|restart|reboot"
 )
-SECRET_NAME = re.compile(r"(?i)(.*[_-])?(" + SECRET_WORDS + r"|community|hexadecimal[_-]kg)|.*(password|passwd)")
-SECRET_VALUE = re.compile(
-    "|".join(
-        [
-            r"(?i)(" + SECRET_WORDS + r""")["']?\s*[=:]\s*\S""",
-            r"--[\w-]*(" + SECRET_WORDS + r")\s+\S",
-            r"://[^/@\s]*:[^/@\s]+@",
-            r"https?://\S*(hook|[@=]|/\S*[a-z0-9]{6})|(^|\s)(-p\S|-[uU]\s*\S+[:%]\S)|user(name)?=[^\s,]+%",
-            r"""(?:://|^|[\s,;="'])[A-Za-z0-9._%+-]*:([^\s:@/,;"']+)@[A-Za-z0-9\[]""",
-        ]
-    )
-)
-ALERT_SECRET_NAME = re.compile(r"(?i)(.*[ _-])?(webhook([_-]?url)?|key|auth|credentials?)|.*token")
 
 
 def from_environment(variable):
@@ -50,14 +43,28 @@ def contains_given_secret(value):
 
 def is_secret(label, value):
     parameter = re.sub(r"( if .*| \(\d+\))$", "", label, flags=re.S).split(" ")[-1]
-    if parameter in hidden_parameters() or SECRET_NAME.fullmatch(parameter):
-        return True
-    return bool(SECRET_VALUE.search(value)) or contains_given_secret(value)
+    return parameter in hidden_parameters() or contains_given_secret(value)
 
 
-def is_secret_of_alert(label, value):
-    """The address of a receiver often contains its token."""
-    return is_secret(label, value) or "://" in value or bool(ALERT_SECRET_NAME.fullmatch(label))
+def is_harmless(name, value):
+    if name == "description" or name in os.environ.get("HARMLESS", "").split():
+        return not COMPOUND.search(value)
+    return not DOUBTFUL_NAME.search(name) and all(map(HARMLESS_WORD.fullmatch, value.split()))
+
+
+class Withheld:
+    """The values of a cluster or a backup that are not known to be harmless. Those of the design are secrets."""
+
+    def __init__(self, *configurations):
+        pairs = set()
+        for element in (element for configuration in configurations for element in configuration.iter()):
+            pairs.update(pair for pair in element.items() if pair[0] in FREE_TEXT)
+            if element.tag in ("nvpair", "recipient"):
+                pairs.add((element.get("name", "value"), element.get("value", "")))
+        self.pairs = [pair for pair in pairs if not is_harmless(*pair)]
+
+    def covers(self, label, value):
+        return any(name in label and text == value or f"{name}={text}" in value for name, text in self.pairs)
 
 
 def printable(value):

@@ -48,6 +48,6 @@ live_pcs() {
 
 # Runs a command of helper.py.
 helper() {
-    BUILD=$BUILD BACK=$BACK SECRETS=${SECRETS[*]-} OWN_WRITERS=${OWN_WRITERS-} PYTHONIOENCODING=utf-8 \
-        "${PYTHON:-python3}" helper.py "$@"
+    BUILD=$BUILD BACK=$BACK SECRETS=${SECRETS[*]-} HARMLESS=${HARMLESS[*]-} OWN_WRITERS=${OWN_WRITERS-} \
+        PYTHONIOENCODING=utf-8 "${PYTHON:-python3}" helper.py "$@"
 }

@@ -1,5 +1,6 @@
 """Compares two configurations, and prints the plan."""
 import collections
+import os
 import re
 
 import cib
@@ -9,7 +10,7 @@ import joining
 import leftovers
 import renames
 import runtime
-from masking import is_secret, is_secret_of_alert, printable
+from masking import Withheld, is_secret, printable
 from objects import id_of, object_name, objects_in
 
 NO_CHANGE, ONLY_ADDS, CHANGES, REMOVES = 0, 3, 4, 5
@@ -24,14 +25,15 @@ def label_rank(label):
     return label != "agent", " " in label, label
 
 
-def differences(before, after, must_hide):
+def differences(before, after, withheld):
     for label in sorted(set(before) | set(after), key=label_rank):
         if before.get(label) == after.get(label):
             continue
         values = [side[label] for side in (before, after) if label in side]
-        is_hidden = any(must_hide(label, value) for value in values)
+        is_hidden = any(is_secret(label, value) for value in values)
         if is_hidden:
             values = ["(secret)", "(new secret)"][: len(values)]
+        values = ["(withheld)" if withheld.covers(label, value) else value for value in values]
         sign = "-" if label not in after else "+" if label not in before else "~"
         yield Difference(sign, printable(label.strip()), " -> ".join(map(printable, values)), is_hidden)
 
@@ -67,6 +69,7 @@ class Plan:
         old, new = cib.read_configuration(old_file), cib.read_configuration(new_file)
         history.match_names(old, new)
         self.old, self.new = objects_in(old), objects_in(new)
+        self.withheld = Withheld(old, new) if os.environ.get("BACK") else Withheld(old)
         self.renamed = renames.resources(new)
         self.is_first_build = all(element.tag == "template" for element in old.findall("resources/*"))
         # A remote or guest node has an entry only while it has attributes.
@@ -130,8 +133,7 @@ class Plan:
 
     def show_object(self, name):
         sign = "+" if name not in self.old else "-" if name not in self.new else "~"
-        must_hide = is_secret_of_alert if name.startswith(("alert ", "recipient ")) else is_secret
-        changes = list(differences(self.old.get(name, {}), self.new.get(name, {}), must_hide))
+        changes = list(differences(self.old.get(name, {}), self.new.get(name, {}), self.withheld))
         if not changes:
             return
         self.kinds[sign][self.kind_of(name)] += 1
@@ -156,7 +158,7 @@ class Plan:
         sides = (("-", self.old, self.old_constraints), ("+", self.new, self.new_constraints))
         for side_sign, objects, elements in sides:
             if name in elements:
-                has_secret = any(is_secret(label, value) for label, value in objects[name].items())
+                has_secret = any(is_secret(*pair) or self.withheld.covers(*pair) for pair in objects[name].items())
                 text = "(secret)" if has_secret else printable(constraints.describe(elements[name]))
                 print(f"      {side_sign if sign == '~' else ' '} {text}")
         if sign == "-" and id_of(name).startswith("cli-"):

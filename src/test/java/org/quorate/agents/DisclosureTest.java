@@ -36,6 +36,7 @@ class DisclosureTest {
             nfsserver     | nfsd_args          | -G 30 --lease-time=20
             VirtualDomain | migrate_options    | --unsafe --p2p --timeout 60
             fence_ipmilan | password_script    | /usr/local/bin/bmc-password
+            fence_ipmilan | password_script    | bmc-login.sh
             fence_mpath   | key                | 1a
             fence_shop    | plug               | Outlet7
             own           | peers              | 10.0.0.1:7000, db.example.com fd00::1 ledger
@@ -63,10 +64,24 @@ class DisclosureTest {
             Filesystem | options       | user=svc,password=/etc/x,ro,odd=maybe | user=svc,password=!,ro,odd=?
             Filesystem | options       | user=svc%Hunter2,ro                   | user=!,ro
             podman     | run_opts      | -e API_PIN=1234 -e "A=b c"            | -e API_PIN=? -e "A=?"
+            fence_apc  | passwd_script | bin/get.sh Hunter2                    | bin/get.sh ?
+            own        | login_script  | Hunter2                               | ?
             apache     | statusurl     | http://localhost/s?auto&who=Hunter2   | http://localhost/s?auto&who=?
             """)
     void withholdsEachOtherPart(String agent, String name, String text, String expected) {
         assertThat(shown(DESIGN, agent, name, text)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            primitve a params ip=10.0.0.1 dsn=Hunter2 port=1 | primitve a params ip=10.0.0.1 dsn=(withheld)
+            primitve a params pin="1234" passwd=x            | primitve a params pin=(withheld)
+            <nvpair name="dsn" value="Hunter2"               | <nvpair name="dsn" value=(withheld)
+            login --level 3 --licence Hunter2                | login --level 3 --licence (withheld)
+            primitve a op monitor interval=10s               | primitve a op monitor interval=10s
+            """)
+    void cutsALineAtItsFirstUnknownValue(String line, String expected) {
+        assertThat(Disclosure.upToWithheld(line)).isEqualTo(expected);
     }
 
     @Test

@@ -16,7 +16,7 @@ class EmbeddedSecretsTest {
             "https://3f9a1marker7c2e8b4d0@events.example.com/1"})
     void isASecretAnywhereAndIsCutFromMessages(String value) {
         assertThat(SecretParameters.isSecret("options", value)).isTrue();
-        assertThat(SecretParameters.upToSecret("params options=\"" + value + "\"")).endsWith("(secret)")
+        assertThat(Disclosure.upToWithheld("params options=\"" + value + "\"")).containsAnyOf("(secret)", "(withheld)")
                 .doesNotContainIgnoringCase("marker");
     }
 

@@ -6,10 +6,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.quorate.RealTool;
+import org.quorate.designfile.AtomicWrite;
 
 /// A file that gains a password is readable only by its owner.
 @DisabledOnOs(OS.WINDOWS)
@@ -54,6 +57,27 @@ class PrivateFilesTest {
 
         assertThat(folder.resolve("design.yaml")).content().contains("S3CRET");
         assertThat(mode("design.yaml")).isEqualTo("rw-------");
+    }
+
+    @Test
+    void aMergeOfUnreadableDesignsIsPrivate() throws IOException {
+        RealTool.require("git");
+        for (String name : List.of("base", "ours", "theirs")) {
+            Files.writeString(folder.resolve(name), "quorate: 9\n" + (name.equals("theirs") ? "odd: {passwd: Hunter2}\n" : ""));
+            share(name);
+        }
+
+        Answer.to("merge", path("base"), path("ours"), path("theirs"));
+
+        assertThat(folder.resolve("ours")).content().contains("Hunter2");
+        assertThat(mode("ours")).isEqualTo("rw-------");
+    }
+
+    @Test
+    void aFileOfQuorateItselfIsPrivate() throws IOException {
+        AtomicWrite.replace(folder.resolve("state"), "any text");
+
+        assertThat(mode("state")).isEqualTo("rw-------");
     }
 
     @Test

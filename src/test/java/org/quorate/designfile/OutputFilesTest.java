@@ -10,7 +10,6 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -30,7 +29,7 @@ class OutputFilesTest {
     }
 
     private OutputFiles outputs() {
-        return new OutputFiles(state.resolve("quorate/checksums"));
+        return new OutputFiles(state.resolve("quorate/checksums"), Passwords.NONE);
     }
 
     private Map<String, String> contents() throws IOException {
@@ -75,7 +74,7 @@ class OutputFilesTest {
     @Test
     void savingKeepsTheUsersBackupOnceWithOrWithoutRecords() throws IOException {
         Path unwritable = Files.createFile(state.resolve("file")).resolve("checksums");
-        for (OutputFiles outputs : new OutputFiles[] {outputs(), new OutputFiles(unwritable)}) {
+        for (OutputFiles outputs : new OutputFiles[] {outputs(), new OutputFiles(unwritable, Passwords.NONE)}) {
             Files.deleteIfExists(folder.resolve("out.1.bak"));
             Files.writeString(file(), "design");
             Files.writeString(folder.resolve("out.bak"), "mine");
@@ -126,7 +125,7 @@ class OutputFilesTest {
         Files.writeString(file(), "design");
         AtomicWrite.Backup disturbed = target -> DesignFile.plainBackup(Files.writeString(target, "theirs!"));
 
-        assertThatIOException().isThrownBy(() -> AtomicWrite.write(file(), new byte[] {'x'}, List.of(), disturbed))
+        assertThatIOException().isThrownBy(() -> AtomicWrite.write(file(), new byte[] {'x'}, Passwords.NONE, disturbed))
                 .withMessageContaining("out was changed by another program, so nothing was written");
 
         assertThat(contents()).isEqualTo(Map.of("out", "theirs!"));

@@ -1,6 +1,7 @@
 package org.quorate.profile;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import java.io.IOException;
@@ -63,6 +64,14 @@ class HouseRulesTest {
 
         assertThat(new Profiles(STANDARD, Optional.of(own), own).checker(design, Optional.empty()).check(design).findings())
                 .flatExtracting(Finding::because).contains("parameters.dsn is (withheld); expected: shared.");
+    }
+
+    @Test
+    void harmlessParametersNeedFormatNine() throws UnusableFileException {
+        String agents = "\nagents: {ledger: is server; harmless flavour}\n";
+
+        assertThat(ProfileText.parse("p", "quorate: 9" + agents, STANDARD).agents()).containsKey("ledger");
+        assertThatThrownBy(() -> ProfileText.parse("p", "quorate: 8" + agents, STANDARD)).hasMessageContaining("Set 'quorate: 9'");
     }
 
     @Test

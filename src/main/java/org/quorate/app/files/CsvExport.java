@@ -10,6 +10,7 @@ import org.quorate.app.dialog.Dialogs;
 import org.quorate.app.shell.Notices;
 import org.quorate.app.widget.control.Buttons;
 import org.quorate.designfile.OutputFiles;
+import org.quorate.designfile.Passwords;
 import org.quorate.profile.Places;
 import org.quorate.spreadsheet.CsvText;
 import org.quorate.spreadsheet.XlsxWriter;
@@ -42,7 +43,7 @@ public record CsvExport(DesignStore store, Dialogs dialogs, Notices notices) {
     }
 
     private static Optional<String> write(Path file, List<List<String>> rows, List<Page> pages) throws IOException {
-        OutputFiles outputs = Places.ofUser().outputFiles();
+        OutputFiles outputs = Places.ofUser().outputFiles(Passwords.NONE);
         return XlsxWriter.isWorkbookName(file.toString()) ? outputs.write(file, XlsxWriter.of(pages))
                 : outputs.writeText(file, CsvText.of(rows));
     }

@@ -14,6 +14,7 @@ import org.quorate.app.document.DesignSession;
 import org.quorate.designfile.DesignText;
 import org.quorate.designfile.FollowingDevices;
 import org.quorate.designfile.OutputFiles;
+import org.quorate.designfile.Passwords;
 import org.quorate.designfile.yaml.Comments;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
@@ -201,7 +202,7 @@ public final class DesignStore {
                     .formatted(file.getFileName(), broken.problems().getFirst().message()), broken);
         }
         Optional<FileState> read = state.filter(_ -> isKeptIn(file));
-        OutputFiles files = Places.ofUser().outputFiles().holding(session.design())
+        OutputFiles files = Places.ofUser().outputFiles(Passwords.of(session.design()))
                 .expecting(target -> read.isEmpty() || FileState.of(target).map(read.get()::hasContentOf).orElse(true));
         return files.saveDesign(file, text);
     }

@@ -2,7 +2,6 @@ package org.quorate.app.files;
 
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.agents.RuntimeValues;
@@ -82,10 +81,12 @@ public record Found(List<Import> imports, Optional<Path> folder) {
     }
 
     /// Merges the last import into a design.
-    Merged into(Design design) {
+    ///
+    /// @param file of the design, beside which its profile is
+    Merged into(Design design, Optional<Path> file) {
         Merged merged = DriftImport.into(design, last());
         Secrets secrets = new Secrets();
-        Design concealed = secrets.concealed(merged.design(), design, Map.of());
+        Design concealed = secrets.concealed(merged.design(), design, Opened.ownAgents(design, file));
         return new Merged(concealed,
                 Stream.concat(merged.changes().stream(), secrets.notice().map(FileProblem::message).stream()).toList());
     }

@@ -180,7 +180,8 @@ public final class ImportCommands {
     /// Compares in the background, and again if the design was edited meanwhile.
     private void merge(String name, Found found, Optional<Boolean> usesTimes) {
         Design present = session.design();
-        tasks.run("Comparing with " + name, progress -> found.into(present), merged -> {
+        Optional<Path> file = store.path();
+        tasks.run("Comparing with " + name, progress -> found.into(present, file), merged -> {
             if (session.design() == present) {
                 offer(name, found, merged, usesTimes);
             } else {

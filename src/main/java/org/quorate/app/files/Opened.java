@@ -15,6 +15,7 @@ import org.quorate.designfile.yaml.Comments;
 import org.quorate.finding.FileProblem;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
+import org.quorate.profile.Profiles;
 import org.quorate.simulate.Status;
 
 /// What was read from files.
@@ -60,15 +61,20 @@ public record Opened(Design design, Optional<Path> path, Optional<FileState> sta
     /// A design without a file: saving asks for one, so that an import never overwrites what it came from.
     public static Opened imported(Found found) {
         Secrets secrets = new Secrets();
-        Design design = secrets.concealed(found.design(), Design.EMPTY, Map.of());
+        Design design = secrets.concealed(found.design(), Design.EMPTY, ownAgents(Design.EMPTY, Optional.empty()));
         return new Opened(design, Optional.empty(), Optional.empty(), Comments.NONE, FollowingDevices.NONE, Optional.of(found),
                 Stream.concat(found.last().problems().stream(), secrets.notice().stream()).toList());
+    }
+
+    /// Returns the descriptions of agents in the profile that counts for a design.
+    static Map<String, String> ownAgents(Design design, Optional<Path> file) {
+        return Profiles.ofUser().usable(design, file).agents();
     }
 
     /// Returns the design for a comparison. An unedited import gets its secrets again, so that equal names stand for equal values.
     public Design comparableWith(Opened other, Secrets ofBoth) {
         return found.filter(cluster -> path.isEmpty() && imported(cluster).design().equals(design))
-                .map(cluster -> ofBoth.concealed(cluster.design(), other.design(), Map.of())).orElse(design);
+                .map(cluster -> ofBoth.concealed(cluster.design(), other.design(), ownAgents(other.design(), other.path()))).orElse(design);
     }
 
     /// A copy of a text that is in no file yet. Saving keeps its comments and short forms.

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Properties;
 import org.quorate.designfile.DesignFile;
+import org.quorate.designfile.Passwords;
 
 /// A file in which the window remembers something. A failure to read or write it never disturbs the user.
 record PropertiesFile(Path file) {
@@ -26,7 +27,7 @@ record PropertiesFile(Path file) {
             StringWriter text = new StringWriter();
             saved.store(text, null);
             Files.createDirectories(file.toAbsolutePath().getParent());
-            DesignFile.writeText(file, text.toString());
+            DesignFile.writeText(file, text.toString(), Passwords.UNKNOWN);
         } catch (IOException failed) {
             System.getLogger(PropertiesFile.class.getName()).log(System.Logger.Level.WARNING,
                     "Could not save " + file.getFileName() + ": " + failed.getMessage());

@@ -20,6 +20,7 @@ import org.quorate.app.files.ReportChoice.Format;
 import org.quorate.app.files.ReportChoice.Since;
 import org.quorate.app.shell.Notices;
 import org.quorate.app.task.Tasks;
+import org.quorate.designfile.Passwords;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
 import org.quorate.profile.Places;
@@ -118,7 +119,7 @@ public final class ReportCommand {
             Review review = review(reviewed, earlier.get(), shown);
             byte[] report = ReportText.bytes(review, kind);
             LongWork.checkpoint();
-            Optional<String> kept = Places.ofUser().outputFiles().write(file, report);
+            Optional<String> kept = Places.ofUser().outputFiles(Passwords.NONE).write(file, report);
             return Stream.of(Optional.of(file.getFileName() + " was saved."), kept, review.uncompared(),
                     Optional.of("Save the design too: the report's signatures refer to this version.")
                             .filter(_ -> isUnsaved && review.files().isEmpty()),

@@ -12,6 +12,9 @@ public final class FormatVersion {
     /// From this version on, `importedCib` states the origin of a design. Before, `validateWith` implied it.
     public static final int OF_STATED_ORIGIN = 9;
 
+    /// From this version on, a profile can call parameters of an agent `harmless`.
+    public static final int OF_HARMLESS_PARAMETERS = 9;
+
     /// The version that is written, and the newest that is read.
     public static final int CURRENT = 9;
 

@@ -16,6 +16,7 @@ import org.quorate.export.InitialDefaults;
 import org.quorate.export.TaskNotice;
 import org.quorate.export.WatchdogNotice;
 import org.quorate.export.cib.CibElements;
+import org.quorate.export.pcs.StoredPasswords;
 import org.quorate.export.pcs.command.Adapted;
 import org.quorate.export.pcs.command.PcsPlan;
 import org.quorate.export.pcs.command.PcsPlan.Part;
@@ -53,20 +54,21 @@ public final class AnsibleExporter implements Exporter {
             throw new IllegalArgumentException(
                     "A playbook must be exported whole, because the role removes whatever is not listed. Remove --section and --select.");
         }
-        Adapted adapted = Adapted.of(InitialDefaults.addedTo(design, options), options.target());
+        StoredPasswords stored = new StoredPasswords(List.of(design));
+        Adapted adapted = Adapted.of(InitialDefaults.addedTo(stored.asSecrets(design), options), options.target());
         PcsVersion version = adapted.version();
         Topology topology = RunTime.without(adapted.design().topology());
         PcsPlan plan = new PcsPlanner(topology, CibElements.of(adapted.design().withTopology(topology), ExportOptions.DEFAULT), version)
                 .plan(adapted.leftOut(), SetupWords::setupForRole);
         Facts facts = Facts.of(topology);
         List<Join> joins = Join.all(facts);
-        RoleVariables variables = new RoleVariables(topology, plan, joins);
+        RoleVariables variables = new RoleVariables(topology, plan, joins, stored);
         Optional<RoleSbd> sbd = plan.setup().flatMap(Setup::sbd).map(watchdogs -> new RoleSbd(topology, watchdogs));
         RoleLimits limits = new RoleLimits(Facts.of(design.topology()), plan);
         List<LeftOut> leftOut = Stream.of(limits.leftOut().stream(), plan.leftOut().stream(), sbd.stream().flatMap(RoleSbd::leftOut),
                 variables.changedOrder()).flatMap(some -> some).toList();
         List<Part> rest = variables.rest();
-        AnsibleText text = new AnsibleText(plan.secrets());
+        AnsibleText text = new AnsibleText(plan.secrets(), stored);
         WatchdogNotice.unchecked(topology, options).forEach(line -> comment(text, line));
         boolean setsWatchdogTimeout = rest.stream().flatMap(part -> part.steps().stream()).anyMatch(WatchdogTimeout::isSetBy);
         new PlaybookHeader(facts, plan, rest, setsWatchdogTimeout, InitialDefaults.of(design, options)).sentences(text)
@@ -99,7 +101,7 @@ public final class AnsibleExporter implements Exporter {
             text.line("  roles:");
             text.line("    - " + ROLE);
         }
-        List<Object> after = new ArrayList<>(new CibTasks(facts, rest, joins, version, text).tasks());
+        List<Object> after = new ArrayList<>(new CibTasks(facts, rest, joins, version, stored).tasks());
         sbd.ifPresent(settings -> after.addAll(settings.tasksAfterRole()));
         text.entry("  ", "post_tasks", after);
         List<String> refusals = new ArrayList<>(PcsRefusals.ofLinks(topology, version));

@@ -11,6 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.quorate.export.ExportResult.Origin;
+import org.quorate.export.pcs.StoredPasswords;
 import org.quorate.export.pcs.command.Secrets;
 import org.quorate.model.ElementId;
 
@@ -21,8 +22,10 @@ final class AnsibleText {
     private final List<String> lines = new ArrayList<>();
     private final List<Origin> origins = new ArrayList<>();
     private final Secrets secrets;
+    private final StoredPasswords stored;
 
-    AnsibleText(Secrets secrets) {
+    AnsibleText(Secrets secrets, StoredPasswords stored) {
+        this.stored = stored;
         this.secrets = secrets;
     }
 
@@ -115,13 +118,18 @@ final class AnsibleText {
             case Boolean flag -> flag.toString();
             case Integer number -> number.toString();
             case Expression(String jinja) -> quoted("{{ " + jinja + " }}");
-            default -> scalar(value.toString());
+            default -> scalar(stored.filled(value.toString()));
         };
     }
 
     /// The name of the Ansible variable that holds a secret. Secrets whose names differ only in case or punctuation get different ones.
-    String variable(String secret) {
+    private String variable(String secret) {
         return secrets.variables().getOrDefault(secret, secret).toLowerCase(Locale.ROOT);
+    }
+
+    /// Returns the variables that the user has to set.
+    List<String> variablesToSupply() {
+        return stored.toSupply(secrets).stream().map(variable -> variable.toLowerCase(Locale.ROOT)).toList();
     }
 
     /// Whether Jinja would evaluate a part of the text.

@@ -11,6 +11,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.nodes.Remote;
 import org.quorate.cib.SecretPlaceholder;
 import org.quorate.export.pcs.ScriptSnippet;
+import org.quorate.export.pcs.StoredPasswords;
 import org.quorate.export.pcs.command.PcsPlan.Part;
 import org.quorate.export.pcs.command.PcsPlanner;
 import org.quorate.export.pcs.command.PcsVersion;
@@ -26,7 +27,7 @@ import org.quorate.model.Value;
 /// Writes the tasks that add what the role has no variables for. Each task changes the CIB in one step.
 ///
 /// @param rest the steps that the role does not carry out
-record CibTasks(Facts facts, List<Part> rest, List<Join> joins, PcsVersion version, AnsibleText text) {
+record CibTasks(Facts facts, List<Part> rest, List<Join> joins, PcsVersion version, StoredPasswords stored) {
     private static final String GUEST_OPTION = "CIB_file=work.xml crm_resource --resource=%s --meta %s";
 
     /// The watchdog timeout comes first and alone, so that no failure of another task leaves watchdog fencing off.
@@ -100,7 +101,9 @@ record CibTasks(Facts facts, List<Part> rest, List<Join> joins, PcsVersion versi
         if (version.hasRoleVariables()) {
             Roles.VARIABLES.forEach(script::line);
         }
-        secrets.names().forEach(variable -> script.line("IFS= read -r " + variable));
+        secrets.variables().forEach((secret, variable) -> script.line(stored.text(secret).isPresent()
+                ? "IFS= read -r %1$s; printf -v %1$s %%b \"$%1$s\"".formatted(variable)
+                : "IFS= read -r " + variable));
         script.parts(parts, Spelling.excerpt(version), "");
         lastCommands.forEach(script::line);
         if (!secrets.names().isEmpty()) {
@@ -115,9 +118,14 @@ record CibTasks(Facts facts, List<Part> rest, List<Join> joins, PcsVersion versi
         if (secrets.names().isEmpty()) {
             return Optional.of(ShellTask.of(name, commands, "run_once", true));
         }
-        // Ansible would put an environment on a command line.
-        String lines = secrets.variables().keySet().stream().map(Value.Secret::new).map(SecretPlaceholder::of)
-                .collect(Collectors.joining("\n"));
+        // Ansible would put an environment on a command line, as it does with the script.
+        String lines = secrets.variables().keySet().stream().map(this::inputLine).collect(Collectors.joining("\n"));
         return Optional.of(ShellTask.of(name, commands, "run_once", true, "no_log", true, "args", Map.of("stdin", lines)));
+    }
+
+    /// A stored text is escaped for printf, because Jinja evaluates the input.
+    private String inputLine(String secret) {
+        return stored.text(secret).map(text -> text.replace("\\", "\\\\").replace("{", "\\x7b"))
+                .orElse(SecretPlaceholder.of(new Value.Secret(secret)));
     }
 }

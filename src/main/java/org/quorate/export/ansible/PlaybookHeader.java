@@ -24,7 +24,7 @@ record PlaybookHeader(Facts facts, PcsPlan plan, List<Part> rest, boolean setsWa
         sentences.add("The role assigns node ids in inventory order. The ids can decide which partition keeps quorum.");
         sentences.add("For the RHEL family. On SUSE the role uses crmsh and ignores parts of this configuration, so the play stops there.");
         sentences.add("Variables to keep in a vault: ha_cluster_hacluster_password"
-                + plan.secrets().variables().keySet().stream().map(name -> ", " + text.variable(name)).collect(Collectors.joining()));
+                + text.variablesToSupply().stream().map(name -> ", " + name).collect(Collectors.joining()));
         return sentences;
     }
 

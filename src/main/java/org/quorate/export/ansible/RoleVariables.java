@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.cib.CibIds;
 import org.quorate.export.ansible.AnsibleText.Of;
+import org.quorate.export.pcs.StoredPasswords;
 import org.quorate.export.pcs.command.Pairs;
 import org.quorate.export.pcs.command.PcsPlan;
 import org.quorate.export.pcs.command.PcsPlan.Part;
@@ -59,9 +60,11 @@ final class RoleVariables {
     private final Topology topology;
     private final PcsPlan plan;
     private final List<Join> joins;
+    private final StoredPasswords stored;
     private final Set<ElementId> beyond;
 
-    RoleVariables(Topology topology, PcsPlan plan, List<Join> joins) {
+    RoleVariables(Topology topology, PcsPlan plan, List<Join> joins, StoredPasswords stored) {
+        this.stored = stored;
         this.topology = topology;
         this.plan = plan;
         this.joins = joins;
@@ -77,7 +80,7 @@ final class RoleVariables {
         if (step instanceof Step.Insert || step instanceof Step.Forced) {
             return true;
         }
-        List<String> words = Spelling.arguments(step);
+        List<String> words = Spelling.arguments(step).stream().map(stored::filled).toList();
         boolean levelWithId = step.from().stream().anyMatch(id -> topology.find(id, FencingLevel.class).isPresent())
                 && words.getLast().startsWith("id=");
         return levelWithId || words.stream().anyMatch(word -> ENVIRONMENT_VARIABLE.matcher(word).find()

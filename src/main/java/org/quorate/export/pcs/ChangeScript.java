@@ -285,6 +285,7 @@ public final class ChangeScript {
         runner.array("FUNCTIONS", Stream.concat(functions.stream(), parts.isEmpty() ? Stream.empty() : Stream.of(BACK)));
         runner.array("SECRETS", secrets.names().stream());
         stored.write(text, secrets);
+        runner.harmlessNames(stored.harmlessNames());
         runner.array("HIDDEN", secretParameters.stream());
         runner.array("RENAMED", renames.words().stream());
         runner.array("REMOVED_NODES", removedNodes.names().stream());

@@ -14,9 +14,11 @@ import org.quorate.export.WatchdogNotice;
 import org.quorate.export.cib.CibElements;
 import org.quorate.export.pcs.command.PcsPlan;
 import org.quorate.export.pcs.command.PcsPlan.Part;
+import org.quorate.export.pcs.command.PcsPlanner;
 import org.quorate.export.pcs.command.PcsRefusals;
 import org.quorate.export.pcs.command.PcsVersion;
 import org.quorate.export.pcs.command.ScriptText;
+import org.quorate.export.pcs.command.Secrets;
 import org.quorate.export.pcs.command.ShellQuoting;
 import org.quorate.export.pcs.command.Spelling;
 import org.quorate.export.pcs.command.Step;
@@ -28,10 +30,12 @@ final class Excerpt {
     private final PcsPlan plan;
     private final ExportOptions options;
     private final PcsVersion version;
+    private final StoredPasswords stored;
     private final ScriptText text = new ScriptText();
 
     /// @throws IllegalArgumentException if the plan has no such section
-    Excerpt(PcsPlan plan, PcsVersion version, ExportOptions options) {
+    Excerpt(PcsPlan plan, PcsVersion version, ExportOptions options, StoredPasswords stored) {
+        this.stored = stored;
         this.plan = plan;
         this.options = options;
         this.version = version;
@@ -61,7 +65,8 @@ final class Excerpt {
         Set<ElementId> written = commands.origins().stream().flatMap(origin -> origin.elements().stream()).collect(Collectors.toSet());
         List<String> header = new ArrayList<>(caution(topology, options).stream().toList());
         header.addAll(WatchdogNotice.unchecked(topology, options));
-        header.addAll(Prerequisites.of(topology, written, commands.text()));
+        header.addAll(Prerequisites.of(topology, written, stored.toSupply(PcsPlanner.secrets(parts)).stream()
+                .map("Set a secret, unless its object exists:  read -rs %1$s; export %1$s"::formatted).toList()));
         return commands.withHeader(header.stream().map(line -> "# " + ShellQuoting.comment(line)).toList());
     }
 
@@ -75,13 +80,19 @@ final class Excerpt {
                 (
                 set -e; trap 'echo "A command failed. Do not apply work.xml." >&2' ERR""");
         text.lines(RepeatableSteps.FUNCTIONS);
+        Secrets secrets = PcsPlanner.secrets(parts);
+        stored.write(text, secrets);
+        if (!secrets.names().isEmpty()) {
+            ScriptSnippet.functions(text, "pcs/fill-secrets.bash");
+        }
         if (!options.needs().isEmpty()) {
             text.comment("Objects that the selection only needs are created if they are missing. Their values are not compared.");
         }
         if (replacesDefaults) {
             BuildText.withoutInitialSet("work.xml").forEach(text::line);
         }
-        new ExistingObjectCheck(topology, options, parts.stream().flatMap(part -> part.steps().stream()).toList()).write(cib, text);
+        new ExistingObjectCheck(topology, options, parts.stream().flatMap(part -> part.steps().stream()).toList(),
+                new ComparedSecrets(stored, secrets)).write(cib, text);
         RepeatableSteps steps = new RepeatableSteps(topology, Spelling.excerpt(version), text);
         String title = "";
         for (Part part : parts) {
@@ -91,6 +102,10 @@ final class Excerpt {
                 text.comment(title);
             }
             steps.write(part.steps());
+        }
+        if (!secrets.names().isEmpty()) {
+            text.line("");
+            text.line("fill_secrets work.xml " + String.join(" ", secrets.assignments()));
         }
         text.lines("""
                 )

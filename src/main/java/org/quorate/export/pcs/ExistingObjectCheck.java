@@ -45,13 +45,16 @@ final class ExistingObjectCheck {
 
     private static final String FUNCTIONS = """
             exists() { object=$1 path=$2; has "$path"; }
-            require() { has "${path}[$2]" || { printf '%s differs from the design. Expected: %s\\n' "$object" "$1" >&2; differs=yes; }; }
+            require() {
+                has "${path}[$2]" "$compared" || { printf '%s differs from the design. Expected: %s\\n' "$object" "$1" >&2; differs=yes; }
+            }
             differs=""";
     private static final String VERDICT =
             """
                     [ -z "$differs" ] || { echo "Use the change script of: quorate diff CIB DESIGN --format pcs" >&2; false; }""";
 
     private final Topology topology;
+    private final ComparedSecrets secrets;
     private final RuntimeWriters writers;
     private final Set<ElementId> written = new HashSet<>();
     /// The objects that the user has chosen, and the resources inside them.
@@ -59,7 +62,8 @@ final class ExistingObjectCheck {
     private final List<Step.Insert> mergedValues = new ArrayList<>();
 
     /// @param steps those of the excerpt
-    ExistingObjectCheck(Topology topology, ExportOptions options, List<Step> steps) {
+    ExistingObjectCheck(Topology topology, ExportOptions options, List<Step> steps, ComparedSecrets secrets) {
+        this.secrets = secrets;
         this.topology = topology;
         writers = new RuntimeWriters(topology);
         for (Step step : steps) {
@@ -104,6 +108,7 @@ final class ExistingObjectCheck {
             text.line("");
             text.comment("Compare the objects that already exist");
             text.lines(FUNCTIONS);
+            secrets.write(text);
             lines.forEach(text::line);
             text.line(VERDICT);
         }
@@ -112,7 +117,7 @@ final class ExistingObjectCheck {
     private List<String> comparison(Element element, XmlElement xml) {
         List<StatedValue> values = new ArrayList<>(devicesOrSetMembers(element));
         if (chosen.contains(element.id()) && !(element instanceof FencingLevel)) {
-            values.addAll(StatedValues.of(xml, (tag, name) -> isSetAtRunTime(element, tag, name)));
+            values.addAll(StatedValues.of(xml, secrets, (tag, name) -> isSetAtRunTime(element, tag, name)));
             values.addAll(members(element));
         }
         if (values.isEmpty() || (element instanceof LocationConstraint location && location.isLeftByCommand())) {

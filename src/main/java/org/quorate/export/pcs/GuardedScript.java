@@ -116,6 +116,7 @@ final class GuardedScript {
         });
         runner.array("SECRETS", plan.secrets().names().stream());
         stored.write(text, plan.secrets());
+        runner.harmlessNames(stored.harmlessNames());
         sentences("FORCED", plan.forced());
         if (!laterStages.isEmpty()) {
             runner.array("LATER_STAGES", laterStages.stream());

@@ -44,7 +44,7 @@ public final class PcsExporter implements Exporter {
     @Override
     public ExportResult export(Design written, ExportOptions options) {
         StoredPasswords stored = new StoredPasswords(List.of(written));
-        Design design = options.isPartial() ? written : stored.asSecrets(written);
+        Design design = stored.asSecrets(written);
         Adapted adapted = Adapted.of(InitialDefaults.addedTo(design, options), options.target());
         PcsVersion version = adapted.version();
         Topology exported = RunTime.without(adapted.design().topology());
@@ -53,7 +53,7 @@ public final class PcsExporter implements Exporter {
         boolean embedsCib = embedsCib(options);
         if (options.isPartial()) {
             CibElements stated = ExistingObjectCheck.stated(design, adapted.design().withTopology(exported));
-            return new Excerpt(plan, version, options).render(exported, stated, InitialDefaults.areReplaced(design, options));
+            return new Excerpt(plan, version, options, stored).render(exported, stated, InitialDefaults.areReplaced(design, options));
         }
         List<String> refusals = new ArrayList<>(options.target().isPresent() ? List.of() : UnknownPlatform.warnings(design.topology()));
         plan.setup().ifPresent(_ -> refusals.addAll(PcsRefusals.ofLinks(exported, version)));

@@ -142,7 +142,7 @@ final class PlainScript {
         text.refusals(refusals);
         text.lines("""
 
-                # shellcheck disable=SC2016,SC2088,SC2317    # values of the design are not meant to expand
+                # shellcheck disable=SC2016,SC2034,SC2088,SC2317    # values of the design are not meant to expand
                 set -euo pipefail
                 umask 077""");
         if (version.hasRoleVariables() && plan.hasRoles()) {

@@ -36,7 +36,7 @@ record RepeatableSteps(Topology topology, Spelling spelling, ScriptText text) {
 
     /// The shell functions that the steps call.
     static final String FUNCTIONS = """
-            has() { CIB_file=work.xml cibadmin --query --xpath "//configuration//$1" >/dev/null 2>&1; }
+            has() { CIB_file=${2-work.xml} cibadmin --query --xpath "//configuration//$1" >/dev/null 2>&1; }
             is_new() { if has "$1"; then echo "Already exists: $1"; return 1; fi; }""";
 
     /// Without `--allow-create`, cibadmin finds the resource at any depth, and fails if it is missing.

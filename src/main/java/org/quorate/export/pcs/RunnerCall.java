@@ -2,6 +2,7 @@ package org.quorate.export.pcs;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.quorate.export.pcs.command.ScriptText;
 import org.quorate.export.pcs.command.ShellQuoting;
@@ -10,6 +11,8 @@ import org.quorate.export.pcs.command.ShellQuoting;
 ///
 /// @param file the name of the file beside the script that holds the runner; empty: the script contains it
 record RunnerCall(ScriptText text, Optional<String> file) {
+
+    private static final Pattern FULL_LINE = Pattern.compile("(.{90}\\S*) ");
 
     /// Says in the header where the runner is, and how to check it.
     void describe() {
@@ -41,6 +44,11 @@ record RunnerCall(ScriptText text, Optional<String> file) {
 
     void array(String name, Stream<String> values) {
         text.line(name + "=(" + ShellQuoting.words(values.toList()) + ")");
+    }
+
+    /// @param names plain words
+    void harmlessNames(List<String> names) {
+        text.lines("HARMLESS=(" + FULL_LINE.matcher(String.join(" ", names)).replaceAll("$1\n    ") + ")");
     }
 
     /// @param lines further lines for the runner's table of agents that write node attributes

@@ -37,18 +37,20 @@ final class StatedValues {
     }
 
     private final XmlElement object;
+    private final ComparedSecrets secrets;
     private final BiPredicate<String, String> isIgnored;
     private final List<StatedValue> values = new ArrayList<>();
 
-    private StatedValues(XmlElement object, BiPredicate<String, String> isIgnored) {
+    private StatedValues(XmlElement object, ComparedSecrets secrets, BiPredicate<String, String> isIgnored) {
         this.object = object;
+        this.secrets = secrets;
         this.isIgnored = isIgnored;
     }
 
     /// @param isIgnored tests the tag of a set or operation, and the name of a value in it
-    static List<StatedValue> of(XmlElement object, BiPredicate<String, String> isIgnored) {
-        StatedValues stated = new StatedValues(object, isIgnored);
-        stated.attributes(object).forEach((name, value) -> stated.add(name + "=" + value, hasAttribute(object, name, value)));
+    static List<StatedValue> of(XmlElement object, ComparedSecrets secrets, BiPredicate<String, String> isIgnored) {
+        StatedValues stated = new StatedValues(object, secrets, isIgnored);
+        stated.attributes(object).forEach((name, value) -> stated.add(name + "=" + value, stated.hasAttribute(object, name, value)));
         stated.addChildren(object, "", "");
         if (CLOSED.contains(object.name()) && !object.children().isEmpty()) {
             stated.add("%s with no other rule or set".formatted(object.name()), "self::" + object.name() + hasNoOtherChild(object));
@@ -146,7 +148,8 @@ final class StatedValues {
     }
 
     /// Pacemaker's tools do not keep control characters.
-    private boolean isComparable(String name, String value) {
+    private boolean isComparable(String name, String exported) {
+        String value = secrets.filled(exported);
         boolean isSecret = object.name().equals("alert") ? SecretParameters.isSecretOfAlert(name, value) : SecretParameters.isSecret(name,
                 value);
         return !isSecret && !Secrets.hasPlaceholder(value) && !SecretPlaceholder.standsForSecret(value)
@@ -154,7 +157,10 @@ final class StatedValues {
     }
 
     /// Accepts the spellings that mean the same, and the absence of a default.
-    private static String hasAttribute(XmlElement element, String name, String value) {
+    private String hasAttribute(XmlElement element, String name, String value) {
+        if (Secrets.hasPlaceholder(value)) {
+            return "@" + name + "=" + secrets.expression(value);
+        }
         String fallback = name.equals("then-action") ? element.attribute("first-action").orElse("start") : ConfigurationValues.DEFAULTS.get(
                 name);
         if (value.equals(fallback)) {

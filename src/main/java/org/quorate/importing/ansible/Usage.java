@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.quorate.agents.SecretParameters;
+import org.quorate.agents.Disclosure;
 import org.quorate.finding.Severity;
 import org.quorate.importing.draft.CibDraft;
 import org.quorate.importing.draft.SkipReason;
@@ -109,7 +109,7 @@ final class Usage {
     private void warnOfUnused(YamlNode collection, String name) {
         collection.entries().values().stream().map(YamlNode.Entry::key).filter(key -> !key.isUsed() && !HOST_KEYS.contains(key.text()))
                 .forEach(key -> warn(key.line(), "The role ignores the key %s here, so it is not imported."
-                        .formatted(SecretParameters.upToSecret(key.text()))));
+                        .formatted(Disclosure.upToWithheld(key.text()))));
         collection.items().stream().filter(item -> !item.isUsed())
                 .forEach(item -> warn(item.line(),
                         "The role uses only the first entry of %s, so this one is not imported.".formatted(name)));

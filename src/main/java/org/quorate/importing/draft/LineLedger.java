@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.quorate.agents.SecretParameters;
+import org.quorate.agents.Disclosure;
 import org.quorate.finding.FileProblem;
 import org.quorate.finding.Severity;
 import org.quorate.model.ClusterPart;
@@ -99,7 +99,7 @@ public final class LineLedger {
 
     /// Rejects lines with a message that quotes their text, up to the first secret.
     public void notUnderstood(int first, int last, String text, Set<ClusterPart> parts) {
-        String shown = SecretParameters.upToSecret(text.strip());
+        String shown = Disclosure.upToWithheld(text.strip());
         rejected(first, last, "Cannot parse this text: %s.".formatted(
                 shown.length() > MAX_QUOTED_LENGTH ? shown.substring(0, MAX_QUOTED_LENGTH - 3) + "..." : shown), parts);
     }

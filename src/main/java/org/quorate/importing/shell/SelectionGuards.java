@@ -3,9 +3,10 @@ package org.quorate.importing.shell;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// Reads the pcs commands that Quorate exports for a selection. They compare and skip objects that exist.
-/// An import treats each object as new.
+/// An import treats each object as new, and leaves the placeholders of secrets unfilled.
 final class SelectionGuards {
 
     private static final String DEFINITION = "is_new() { if has ";
@@ -13,6 +14,10 @@ final class SelectionGuards {
             "[()]|set -e; trap .*|(has|is_new)\\(\\) \\{.*|if is_new .*; then|fi|\\S+ cibadmin --delete --xpath '//rsc_defaults/.*");
     private static final Pattern COMPARISON = Pattern.compile(
             "(exists|require)\\(\\) \\{.*|differs=|if exists .*; then| +require .*|\\[ -z \"\\$differs\" ] \\|\\| .*");
+    private static final Pattern SECRETS =
+            Pattern.compile("SECRET_\\w+=.*|fill_secrets .*|compared=.*|CIB_file=\\$compared .*");
+    /// The first line of a long function, or of the commands for an object that exists.
+    private static final Pattern SKIPPED_BLOCK = Pattern.compile("(require|fill_secrets)\\(\\) \\{|else");
 
     private SelectionGuards() {
     }
@@ -23,11 +28,12 @@ final class SelectionGuards {
             return lines;
         }
         List<String> result = new ArrayList<>();
-        boolean isForExisting = false;
+        boolean isInBlock = false;
         for (String line : lines) {
-            isForExisting = line.equals("else") || (isForExisting && !line.equals("fi"));
-            boolean isGuard = GUARD.matcher(line).matches() || COMPARISON.matcher(line).matches();
-            result.add(isForExisting || isGuard ? "#" : line);
+            isInBlock |= SKIPPED_BLOCK.matcher(line).matches();
+            boolean isGuard = Stream.of(GUARD, COMPARISON, SECRETS).anyMatch(form -> form.matcher(line).matches());
+            result.add(isInBlock || isGuard ? "#" : line);
+            isInBlock &= !line.equals("fi") && !line.equals("}");
         }
         return result;
     }

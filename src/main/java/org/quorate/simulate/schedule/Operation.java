@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
-import org.quorate.agents.SecretParameters;
+import org.quorate.agents.Disclosure;
 import org.quorate.analysis.values.Durations;
 import org.quorate.cib.XmlElement;
 import org.quorate.model.Numbers;
@@ -54,7 +54,7 @@ record Operation(XmlElement xml, String key, String task, int call, int status, 
         if (reason.isEmpty()) {
             return result == 1 && !STATUS_TEXTS.containsKey(status) ? "" : text;
         }
-        return "%s (%s)".formatted(text, SecretParameters.upToSecret(reason));
+        return "%s (%s)".formatted(text, Disclosure.upToWithheld(reason));
     }
 
     Optional<Instant> time() {

@@ -127,13 +127,13 @@ class PlaybookSafetyTest {
     void aTaskReadsItsSecretsFromStandardInput() throws Exception {
         run.export(CLUSTER + """
                     - {primitive: db, agent: 'ocf:pacemaker:Dummy', description: Only XML has this,
-                       parameters: {passwd: {secret: one}, fake: {secret: two}}}
+                       parameters: {passwd: {secret: one}, fake: {secret: two}, odd: '{{ x }}\\n%s'}}
                 """);
         Files.createDirectories(run.role().resolve("tasks"));
 
         assertSucceeds(run.play("--extra-vars={secret_one: ' Hunter1&', secret_two: Hunter2}"));
-        assertThat(run.tasks("post_tasks").toString()).doesNotContain("environment", "$SECRET");
-        assertThat(run.cib()).contains("\" Hunter1&amp;\"", "\"Hunter2\"");
+        assertThat(run.tasks("post_tasks").toString()).doesNotContain("environment", "$SECRET_ONE", "{{ x }}");
+        assertThat(run.cib()).contains("\" Hunter1&amp;\"", "\"Hunter2\"", "\"{{ x }}\\n%s\"");
     }
 
     @Test

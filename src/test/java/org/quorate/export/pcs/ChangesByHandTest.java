@@ -124,9 +124,10 @@ class ChangesByHandTest {
 
     @Test
     void neverShowsAPasswordOrWhatATerminalWouldObey() {
-        Outcome outcome = after("pcs -f $F stonith update f1 password=hunter2 && pcs -f $F resource update db pgport=$'\\xc2\\x9b31m'");
+        Outcome outcome = after("pcs -f $F stonith update f1 password=hunter2 && pcs -f $F resource update db pgport=$'\\xc2\\x9b31m'"
+                + " && export HARMLESS=pgport");
 
-        assertThat(outcome.output()).contains("- password: (secret)", "~ pgport: '\\x9b31m' -> 5432").doesNotContain("hunter2");
+        assertThat(outcome.output()).contains("- password: (withheld)", "~ pgport: '\\x9b31m' -> 5432").doesNotContain("hunter2");
     }
 
     @ParameterizedTest
@@ -141,7 +142,7 @@ class ChangesByHandTest {
 
         Outcome outcome = RealTool.require("python3").run(folder, "helper.py", "plan", "secret.xml", "built.xml");
 
-        assertThat(outcome.said()).contains("- " + name, ": (secret)").doesNotContain("hunter2");
+        assertThat(outcome.said()).contains("- " + name, ": (withheld)").doesNotContain("hunter2");
     }
 
     /// A node that was offline before the push is left so; without a push it is missing.

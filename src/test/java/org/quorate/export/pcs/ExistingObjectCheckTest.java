@@ -32,6 +32,7 @@ import org.quorate.export.cib.CibElements;
 import org.quorate.export.cib.CibExporter;
 import org.quorate.export.cib.XPaths;
 import org.quorate.export.pcs.StatedValues.StatedValue;
+import org.quorate.export.pcs.command.Secrets;
 import org.quorate.model.ClusterElement;
 import org.quorate.model.Components;
 import org.quorate.model.Design;
@@ -47,6 +48,8 @@ class ExistingObjectCheckTest {
     /// All attributes of an object and its parts, without those of its members and without the ids that are only names.
     private static final String OWN_ATTRIBUTES = "(. | *[not(self::primitive or self::group)]/descendant-or-self::*)"
             + "/@*[name()!='id' or parent::resource_ref or parent::role]";
+
+    private static final ComparedSecrets NO_SECRETS = new ComparedSecrets(new StoredPasswords(List.of()), new Secrets(Map.of()));
 
     @TempDir
     private Path folder;
@@ -179,7 +182,7 @@ class ExistingObjectCheckTest {
         for (XmlElement object : exported.root().all().filter(each -> exported.origin().apply(each).isPresent()).toList()) {
             String path = "//" + object.name() + XPaths.where("id", object.attribute("id").orElseThrow());
             Node node = (Node) xpath.evaluate(path, cib, XPathConstants.NODE);
-            List<StatedValue> values = StatedValues.of(object, (_, _) -> false);
+            List<StatedValue> values = StatedValues.of(object, NO_SECRETS, (_, _) -> false);
             NodeList attributes = (NodeList) xpath.evaluate(OWN_ATTRIBUTES, node, XPathConstants.NODESET);
             assertThat(differences(values, node)).as(path).isEmpty();
             for (int i = 0; i < attributes.getLength(); i++, compared++) {
@@ -226,7 +229,7 @@ class ExistingObjectCheckTest {
     }
 
     private Outcome run(Design design, ExportOptions options) {
-        return new ScriptRun(folder, new PcsExporter().export(design, options).text()).run(Map.of());
+        return new ScriptRun(folder, new PcsExporter().export(design, options).text()).run(Map.of("SECRET_BMC", "real"));
     }
 
     private Path work() {

@@ -50,7 +50,7 @@ class FragmentsTest {
                 "restarts or moves", "port 3121", "Install ocf:heartbeat:VirtualDomain and ocf:heartbeat:Dummy").doesNotContain("On r2",
                         "Make sure", "SECRET");
         assertThat(export(format, design, withNeeds(design, "r2"))).contains("On r2: copy /etc/pacemaker/authkey", "can fence the node",
-                "Replace each QUORATE-SECRET placeholder");
+                format.equals("pcs") ? "read -rs SECRET_BMC_PASSWORD" : "Replace each QUORATE-SECRET placeholder");
         assertThat(export(format, design, ExportOptions.DEFAULT.withSelect(ids(design, "wiki-on-g2"))))
                 .contains("Make sure that the cluster has wiki and g2.").doesNotContain("authkey");
         assertThat(export(format, design, ExportOptions.DEFAULT)).doesNotContain("Before you apply this");

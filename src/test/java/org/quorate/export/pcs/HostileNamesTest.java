@@ -121,7 +121,9 @@ class HostileNamesTest {
         RealTool.require("bash");
         Design design = design(Stream.generate(() -> texts).flatMap(List::stream).iterator());
         String script = new PcsExporter().export(design, ExportOptions.DEFAULT).text();
-        List<String> planned = new PcsExporter().plan(design).parts().stream().flatMap(part -> part.steps().stream()).flatMap(step -> Spelling.arguments(step).stream()).toList();
+        StoredPasswords stored = new StoredPasswords(List.of(design));
+        List<String> planned = new PcsExporter().plan(stored.asSecrets(design)).parts().stream().flatMap(part -> part.steps().stream())
+                .flatMap(step -> Spelling.arguments(step).stream()).map(stored::filled).toList();
 
         Outcome outcome = new ScriptRun(folder, script.substring(0, script.length() - Runner.text().length()) + TOLD).run(Map.of());
 

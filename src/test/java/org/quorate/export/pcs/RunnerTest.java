@@ -12,7 +12,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.quorate.Designs;
 import org.quorate.RealTool;
 import org.quorate.RealTool.Outcome;
-import org.quorate.agents.SecretParameters;
 import org.quorate.export.ExportOptions;
 import org.quorate.model.Design;
 
@@ -42,17 +41,6 @@ class RunnerTest {
     }
 
     @Test
-    void masksWhatQuorateTreatsAsASecret() throws IOException {
-        RunnerFiles.copyPythonTo(folder);
-
-        Outcome patterns = RealTool.require("python3").run(folder, "-c",
-                "import masking; print(masking.SECRET_NAME.pattern); print(masking.SECRET_VALUE.pattern)");
-
-        assertThat(patterns.output().replace("\\\"", "\"").lines()).as("masking.py repeats the patterns of SecretParameters")
-                .containsExactly(SecretParameters.namePattern(), SecretParameters.valuePattern());
-    }
-
-    @Test
     void masksTheAddressOfAnAlertThatIsOnlyInTheCluster() throws IOException {
         RunnerFiles.copyPythonTo(folder);
         Files.writeString(folder.resolve("new.xml"), Comparison.withNodes(1));
@@ -62,7 +50,7 @@ class RunnerTest {
 
         Outcome plan = RealTool.require("python3").run(folder, "helper.py", "plan", "old.xml", "new.xml");
 
-        assertThat(plan.output()).contains("path: /bin/post", "value: (secret)").doesNotContain("T0KEN42");
+        assertThat(plan.output()).contains("path: /bin/post", "value: (withheld)").doesNotContain("T0KEN42");
     }
 
     @Test

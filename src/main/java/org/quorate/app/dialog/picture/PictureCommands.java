@@ -21,6 +21,7 @@ import org.quorate.app.mode.Caption;
 import org.quorate.app.mode.present.Presentation;
 import org.quorate.app.shell.Notices;
 import org.quorate.app.task.Tasks;
+import org.quorate.designfile.Passwords;
 import org.quorate.drawing.scene.Overlay;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportOptions.Look;
@@ -132,7 +133,7 @@ public final class PictureCommands {
 
     private void write(Path file, PictureFormat format, ExportOptions options) {
         Design design = session.design();
-        tasks.run("Drawing the picture", _ -> Places.ofUser().outputFiles().write(file, format.bytes(design, options)),
+        tasks.run("Drawing the picture", _ -> Places.ofUser().outputFiles(Passwords.NONE).write(file, format.bytes(design, options)),
                 kept -> say(file.getFileName() + " was saved." + kept.map(" "::concat).orElse("")),
                 failed -> failed(file.getFileName() + " could not be saved.", failed));
     }

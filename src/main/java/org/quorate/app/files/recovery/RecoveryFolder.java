@@ -12,7 +12,6 @@ import java.util.Optional;
 import java.util.Properties;
 import org.quorate.app.files.FileState;
 import org.quorate.app.files.Run;
-import org.quorate.cib.WithheldValues;
 import org.quorate.designfile.AtomicWrite;
 import org.quorate.designfile.DesignFile;
 import org.quorate.designfile.DesignText;
@@ -53,7 +52,7 @@ public final class RecoveryFolder {
             about.setProperty("change." + i, changes.get(i));
         }
         AtomicWrite.replace(RecoveryNote.file(folder, id), new RecoveryNote(id, original, about).text());
-        AtomicWrite.replace(folder.resolve(id + DESIGN), DesignText.print(design, Comments.NONE), WithheldValues.texts(design.topology()));
+        AtomicWrite.replace(folder.resolve(id + DESIGN), DesignText.print(design, Comments.NONE));
     }
 
     void delete(String id) throws IOException {

@@ -15,6 +15,7 @@ import org.quorate.app.files.DesignStore;
 import org.quorate.app.shell.WindowFrame;
 import org.quorate.app.task.Tasks;
 import org.quorate.designfile.DesignFile;
+import org.quorate.designfile.Passwords;
 import org.quorate.designfile.yaml.Comments;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.lesson.Draft;
@@ -88,7 +89,7 @@ public final class LessonMaker {
                 }
                 Files.createDirectories(folder);
                 made = chosen;
-                DesignFile.writeText(folder.resolve(LessonFolder.LESSON), draft.text(texts));
+                DesignFile.writeText(folder.resolve(LessonFolder.LESSON), draft.text(texts), Passwords.NONE);
                 DesignFile.write(folder.resolve(LessonFolder.SOLUTION), solution, Comments.NONE);
                 store.save(folder.resolve(LessonFolder.START));
                 prove(folder, proven);

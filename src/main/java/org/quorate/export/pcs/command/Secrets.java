@@ -37,6 +37,11 @@ public record Secrets(Map<String, String> variables) {
         return PLACEHOLDER.matcher(text).find();
     }
 
+    /// Returns a text with the name of each secret in the place of its placeholder.
+    public static String withBareNames(String text) {
+        return PLACEHOLDER.matcher(text).replaceAll("$1");
+    }
+
     public List<String> names() {
         return List.copyOf(variables.values());
     }
