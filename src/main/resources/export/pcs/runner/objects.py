@@ -78,6 +78,9 @@ def read_element(element, objects, name, prefix=""):
             members.append(child.get("id"))
         elif child.tag in cib.SETS or child.tag in ("op", "operations"):
             read_element(child, objects, name, prefix)
+        elif child.tag == "acl_permission":
+            subject = "".join(" %s=%s" % pair for pair in sorted(attributes(child, "id", "kind").items()))
+            add_value(values, prefix + "permission" + subject, child.get("kind"))
         else:
             add_value(values, prefix + child.tag, one_line(child))
     if members:

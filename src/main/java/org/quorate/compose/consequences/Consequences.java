@@ -19,6 +19,7 @@ import org.quorate.model.Topology;
 import org.quorate.model.edit.DirectCabling;
 import org.quorate.model.edit.Edit;
 import org.quorate.model.edit.EditPath;
+import org.quorate.simulate.ids.DeniedPasswords;
 
 /// Adds to an edit everything that follows from it. Each edit takes an [EditPath] from here, so no editor has to.
 public final class Consequences {
@@ -54,7 +55,8 @@ public final class Consequences {
         Design followed = completed.apply(before);
         Edit linked = new Edit(edit.label(), edit.mergeKey(), _ -> followed, moved.assumed()).then(NewLinks.added(before, followed))
                 .then(PeerStorage.added(before.topology(), followed.topology()));
-        return unlessBroken(shortForms.apply(GeneratedValues.followingInNew(before, linked, isNew)), before);
+        Edit whole = unlessBroken(shortForms.apply(GeneratedValues.followingInNew(before, linked, isNew)), before);
+        return DeniedPasswords.followed(before.topology(), whole.apply(before).topology()).map(whole::then).orElse(whole);
     }
 
     private static Edit unlessBroken(Edit edit, Design before) {

@@ -143,7 +143,7 @@ public final class Copying {
         Edit edit = Edit.put(label, copies).then(overriding(label, written.heirs()))
                 .then(overriding(label, watching(design, copies, names)))
                 .then(Edit.of(label, each -> each.withDiagram(each.diagram().with(spots))));
-        return Optional.of(new Offer(label, edit, roots.stream().map(ids::get).toList()));
+        return Optional.of(new Offer(label, OuterConstraints.added(edit, design, ids), roots.stream().map(ids::get).toList()));
     }
 
     private static Element withoutMissingContainer(Element copy, Design design, Design copies) {

@@ -11,11 +11,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.analysis.constraints.Subjects;
 import org.quorate.analysis.nodes.Node;
 import org.quorate.compose.Draft;
 import org.quorate.compose.services.Location;
+import org.quorate.model.AclRole;
+import org.quorate.model.CibRule;
+import org.quorate.model.ClusterElement;
+import org.quorate.model.Components;
 import org.quorate.model.Constraint;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
@@ -61,6 +67,10 @@ final class Effects {
         add(names(changed(LocationConstraint.class, (old, now) -> !old.rules().equals(now.rules()))), "has an adapted rule",
                 "have adapted rules");
         addDeleted();
+        addSubjects();
+        addStaleRules();
+        add(names(changed(AclRole.class, (old, now) -> !old.permissions().equals(now.permissions()))), "has adapted permissions",
+                "have adapted permissions");
         addGoals();
         addPorts();
         addEquipment();
@@ -160,6 +170,42 @@ final class Effects {
         addCount(parts, deleted.stream().filter(FencingLevel.class::isInstance).count(), "fencing level");
         if (!parts.isEmpty()) {
             sentences.add("Also deleted: " + Names.listed(parts));
+        }
+    }
+
+    /// A member of a deleted group loses the group's place in sets, tags and patterns, and a pattern then matches its own name.
+    private void addSubjects() {
+        for (Constraint now : after.facts().topology().all(Constraint.class).toList()) {
+            Constraint old = before.facts().topology().find(now.id(), Constraint.class).orElse(null);
+            if (old != null) {
+                List<ElementId> earlier = remainingSubjects(old, before);
+                List<ElementId> later = remainingSubjects(now, after);
+                addSubjects(now.name() + " no longer applies to ", earlier, later);
+                addSubjects(now.name() + " now applies to ", later, earlier);
+            }
+        }
+    }
+
+    private List<ElementId> remainingSubjects(Constraint constraint, Draft draft) {
+        return Subjects.of(constraint, draft.facts().resources()).stream().map(Element::id)
+                .filter(id -> before.topology().elements().contains(id) && after.topology().elements().contains(id)).toList();
+    }
+
+    private void addSubjects(String beginning, List<ElementId> subjects, List<ElementId> except) {
+        Set<ElementId> others = Set.copyOf(except);
+        List<Element> changed = subjects.stream().filter(id -> !others.contains(id)).flatMap(id -> after.topology().find(id).stream())
+                .toList();
+        if (!changed.isEmpty()) {
+            sentences.add(beginning + Transition.listed(names(changed)));
+        }
+    }
+
+    private void addStaleRules() {
+        for (Node node : before.facts().nodes().all().stream().filter(each -> transition.successor(each).isEmpty()).toList()) {
+            Predicate<Object> namesIt = part -> part instanceof CibRule.NodeExpression expression
+                    && expression.attribute().equals("#uname") && expression.value().filter(node.name()::equalsIgnoreCase).isPresent();
+            add(names(after.all(ClusterElement.class).filter(each -> Components.contains(each, namesIt)).toList()),
+                    "has a rule that still names " + node.name(), "have rules that still name " + node.name());
         }
     }
 

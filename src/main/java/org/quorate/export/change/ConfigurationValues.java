@@ -145,6 +145,10 @@ public final class ConfigurationValues {
                 members.add(child.attribute("id").orElse(""));
             } else if (SETS.containsKey(child.name()) || child.name().equals("op") || child.name().equals("operations")) {
                 read(child, name, scope);
+            } else if (child.name().equals("acl_permission")) {
+                String subject = new TreeMap<>(attributes(child, List.of("id", "kind"))).entrySet().stream()
+                        .map(entry -> " " + entry.getKey() + "=" + entry.getValue()).collect(Collectors.joining());
+                put(own, scope.key("permission", subject), child.attribute("kind").orElse(""));
             } else {
                 put(own, scope.key(child.name(), ""), text(child));
             }

@@ -7,8 +7,8 @@ import org.quorate.model.AclRole;
 import org.quorate.model.Components;
 import org.quorate.model.NamePattern;
 
-/// Adapts patterns and XPaths, so that they still select a renamed object.
-final class Selectors {
+/// Adapts patterns and XPaths, so that they still select a renamed object, and select a copy.
+public final class Selectors {
 
     /// The attributes that contain the id of an object.
     static final String ID_ATTRIBUTES = "id|rsc|with-rsc|first|then|template|reference";
@@ -37,6 +37,12 @@ final class Selectors {
     /// The same for an `rsc-pattern`, which a leading `!` inverts.
     static String inResourcePattern(String pattern, String old, String name) {
         return pattern.startsWith("!") ? "!" + inPattern(pattern.substring(1), old, name) : inPattern(pattern, old, name);
+    }
+
+    /// Returns an `rsc-pattern` that also finds the copy if it finds the original. A leading `!` then excludes both.
+    public static String withCopy(String pattern, String original, String copy) {
+        String regex = pattern.startsWith("!") ? pattern.substring(1) : pattern;
+        return NamePattern.finds(regex, original) && !NamePattern.finds(regex, copy) ? pattern + alternative(copy) : pattern;
     }
 
     private static String alternative(String name) {
