@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,11 +60,17 @@ class ChosenSettingsLawTest {
             return List.of();
         }
         List<Finding> before = advice.getFirst().before().findings();
-        // A new node is like its peers, so it also shares their findings.
         return advice.getLast().after().findings().stream()
-                .filter(each -> before.stream().noneMatch(old -> old.rule().equals(each.rule()) && old.caseId().equals(each.caseId())))
+                .filter(each -> before.stream().noneMatch(old -> isSame(old, each, draft)))
                 .filter(each -> !(PARTIAL_REDUNDANCY.contains(each.rule()) && each.severity() == Severity.WARNING && each.fixes()
                         .isEmpty()))
                 .filter(each -> each.severity() != Severity.INFO || each.fixes().stream().anyMatch(fix -> !fix.choice())).toList();
+    }
+
+    /// A new node is a copy of its peers, so it also shares their findings. No other object may gain a finding that way.
+    private static boolean isSame(Finding old, Finding now, Design draft) {
+        boolean isAboutNewObjects = now.subjects().stream().noneMatch(draft.topology().elements()::contains);
+        return old.rule().equals(now.rule()) && old.caseId().equals(now.caseId()) && old.severity() == now.severity()
+                && (isAboutNewObjects || old.subjects().isEmpty() || !Collections.disjoint(old.subjects(), now.subjects()));
     }
 }

@@ -5,13 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -24,6 +22,7 @@ import org.quorate.analysis.nodes.Node;
 import org.quorate.analysis.resources.Resources;
 import org.quorate.compose.Draft;
 import org.quorate.compose.Offer;
+import org.quorate.compose.consequences.Consequences;
 import org.quorate.compose.drop.RoleChange;
 import org.quorate.compose.drop.Room;
 import org.quorate.designfile.DesignFile;
@@ -33,10 +32,12 @@ import org.quorate.diff.ResourceMoves;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
 import org.quorate.model.Design;
+import org.quorate.model.ElementId;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.Machine;
 import org.quorate.model.Resource;
 import org.quorate.model.Score;
+import org.quorate.model.edit.Edit;
 import org.quorate.rules.Checker;
 import org.quorate.rules.catalogue.RuleCatalogue;
 
@@ -115,7 +116,8 @@ class RoleLawTest {
         List<Machine> machines = names.stream().distinct().map(name -> Room.get(design, Machine.class, name)).toList();
         Design changed = design;
         for (Offer offer : RoleChange.of(design, before.facts(), machines, role).choices()) {
-            changed = Impact.of(design, before.facts(), offer.edit(), offer.shows(), ResourceMoves::destinations).edit().apply(design);
+            Edit answered = Impact.of(design, before.facts(), offer.edit(), offer.shows(), ResourceMoves::destinations).edit();
+            changed = Consequences.PLAIN.completed(answered, design).apply(design);
         }
         Design saved = DesignText.parse("saved.yaml", DesignText.print(changed, Comments.NONE)).design();
         Draft after = new Draft(saved, Room.facts(saved));
@@ -130,18 +132,20 @@ class RoleLawTest {
                 now.filter(_ -> keepsNodes).ifPresent(kept -> compare(before, after, kept, converted));
             }
         }
-        Set<String> known = errors(design).stream().map(Finding::rule).collect(Collectors.toCollection(HashSet::new));
-        if (!role.isManaged() && machines.stream().anyMatch(each -> !hasFenceDevice(before, each))) {
-            known.addAll(NO_FENCE_DEVICE);
-        }
-        if (before.facts().nodes().clusterNodes().size() != after.facts().nodes().clusterNodes().size()) {
-            known.addAll(OTHER_VOTES);
-        }
+        List<ElementId> withoutDevice = machines.stream().filter(each -> !role.isManaged() && !hasFenceDevice(before, each))
+                .flatMap(each -> after.facts().nodes().find(each.name()).stream()).map(Node::element).toList();
+        boolean changesVotes = before.facts().nodes().clusterNodes().size() != after.facts().nodes().clusterNodes().size();
         for (Finding error : errors(saved)) {
-            boolean isExpected = known.contains(error.rule()) || isAboutNewGuest(error, after, converted);
+            boolean isExpected = errors(design).stream().anyMatch(old -> isSame(old, error)) || isAboutNewGuest(error, after, converted)
+                    || (NO_FENCE_DEVICE.contains(error.rule()) && !Collections.disjoint(error.subjects(), withoutDevice))
+                    || (OTHER_VOTES.contains(error.rule()) && changesVotes);
             expect(isExpected, "new error " + error.rule() + " " + role, error.message());
         }
         return saved;
+    }
+
+    private static boolean isSame(Finding old, Finding now) {
+        return old.rule().equals(now.rule()) && (old.subjects().isEmpty() || !Collections.disjoint(old.subjects(), now.subjects()));
     }
 
     /// A machine with an instance of a clone can share a host with another one as soon as it is a VM.
