@@ -120,6 +120,20 @@ class ComparisonTest {
     }
 
     @Test
+    void twoWritersAfterAPairOfFailuresAreWorseThanABlockedRecovery() {
+        Designs nodes = Designs.cluster().nodes(5).links(1).fenceEach().resource("web").location("web", "node1", "100")
+                .level("node1", 1, "fence-node1");
+        List.of("node1", "node3", "node4", "node5").forEach(node -> nodes.location("fence-node1", node, "-INFINITY"));
+        Design blocked = nodes.design();
+        Design pretending = nodes.fence("dummy", "fence_dummy", "node1").level("node1", 2, "dummy").design();
+
+        assertThat(compared(blocked, pretending).consequences()).filteredOn(Consequence::isOfPairs).singleElement()
+                .matches(each -> each.now().startsWith("resources can run twice") && !each.isGain());
+        assertThat(compared(pretending, blocked).consequences()).filteredOn(Consequence::isOfPairs).singleElement()
+                .matches(Consequence::isGain);
+    }
+
+    @Test
     void noFailureEndsBetterWithoutFencing() {
         Design unfenced = cluster().property("stonith-enabled", "false").design();
 

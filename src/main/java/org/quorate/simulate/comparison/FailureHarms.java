@@ -123,9 +123,14 @@ public final class FailureHarms {
         return FailureList.parts(List.of(event(name))).getFirst();
     }
 
-    /// The quick prediction of a pair does not look for two writers.
     Harm of(Pair pair) {
-        return Harm.of(List.of(combined.result(List.of(event(pair.one()), event(pair.other())))), List.of());
+        List<Event> both = List.of(event(pair.one()), event(pair.other()));
+        return Harm.of(List.of(combined.result(both)), combined.warnings(both));
+    }
+
+    /// Whether one part of a pair is enough for two writers.
+    boolean hasTwoWritersAlone(Pair pair) {
+        return single(pair.one()).twoWriters() || single(pair.other()).twoWriters();
     }
 
     /// What only both together do, of all that the pair does.

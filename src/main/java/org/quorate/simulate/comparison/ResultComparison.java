@@ -92,12 +92,19 @@ public final class ResultComparison {
     public Optional<HarmChange> pair(FailureHarms.Pair pair) {
         Harm allBefore = before().of(pair);
         Harm allAfter = after().of(pair);
+        // The comparison of single failures reports those.
+        boolean omitsWriters = (allBefore.twoWriters() || allAfter.twoWriters())
+                && (before().hasTwoWritersAlone(pair) || after().hasTwoWritersAlone(pair));
+        return omitsWriters ? pair(pair, allBefore.outage(), allAfter.outage()) : pair(pair, allBefore, allAfter);
+    }
+
+    private Optional<HarmChange> pair(FailureHarms.Pair pair, Harm allBefore, Harm allAfter) {
         Set<String> compared = comparable(allBefore, allAfter);
         Harm known = allBefore.among(compared);
         Harm old = known.renamed(newNodeNames.get());
         Harm now = allAfter.among(compared);
         Harm worse = after().together(pair, now).without(old);
-        if (!worse.isNone()) {
+        if (!worse.isNone() && (now.twoWriters() || !old.twoWriters())) {
             return Optional.of(new HarmChange(allBefore.renamed(newNodeNames.get()), allAfter, worse, true));
         }
         Harm better = before().together(pair, known).renamed(newNodeNames.get()).without(now);

@@ -37,7 +37,7 @@ import org.quorate.simulate.whatif.state.Warning;
 public final class CombinedFailures {
 
     /// @param endangered the nodes that could not be fenced if they were lost next, or that are lost and cannot be
-    record Effect(Failure failure, List<Node> endangered) {
+    record Effect(Failure failure, List<Node> endangered, List<Warning> warnings) {
     }
 
     /// @param strandsRemote whether the scheduler fences a further remote node. The services then depend on whether that succeeds
@@ -89,6 +89,11 @@ public final class CombinedFailures {
         return effect(events).failure().of(events);
     }
 
+    /// Returns the dangers of the fencing after these failures.
+    public List<Warning> warnings(List<Event> events) {
+        return effect(events).warnings();
+    }
+
     /// A single failure has its own result, which the combinations with the same outage then share.
     Effect effect(List<Event> events) {
         if (events.size() > 1) {
@@ -96,7 +101,7 @@ public final class CombinedFailures {
             return known.computeIfAbsent(key(outage), _ -> predict(events, whatIf.plan(outage)));
         }
         FencingPlan plan = singles.plan(events);
-        Effect effect = new Effect(singles.result(events), endangered(plan));
+        Effect effect = new Effect(singles.result(events), endangered(plan), plan.warnings());
         if (!events.isEmpty() && !effect.failure().isCrash()) {
             known.putIfAbsent(key(plan.failures().outage()), effect);
         }
@@ -125,7 +130,7 @@ public final class CombinedFailures {
                 needsOutcome || mayHang || equivalents.mayCutPaths(plan) ? Optional.empty() : lost(plan.situation());
         if (unplaced.isEmpty()) {
             FencingPlan exact = plan.failures().condition().paths().failedMonitors().isEmpty() ? plan : whatIf.plan(events);
-            return new Effect(singles.simulate(events, exact).of(events), endangered(exact));
+            return new Effect(singles.simulate(events, exact).of(events), endangered(exact), exact.warnings());
         }
         List<String> lost = unplaced.get();
         Map<String, Integer> spare = Map.of();
@@ -133,7 +138,8 @@ public final class CombinedFailures {
             Map<String, Integer> demand = singles.capacity().demand(() -> whatIf.place(whatIf.running(), plan.situation()));
             spare = singles.capacity().of(singles.survivors(plan), lost, demand);
         }
-        return new Effect(new Failure(events, plan.isQuorate(), SingleFailures.stuck(plan), lost, Map.of(), spare), endangered(plan));
+        Failure failure = new Failure(events, plan.isQuorate(), SingleFailures.stuck(plan), lost, Map.of(), spare);
+        return new Effect(failure, endangered(plan), plan.warnings());
     }
 
     private List<Node> endangered(FencingPlan plan) {
