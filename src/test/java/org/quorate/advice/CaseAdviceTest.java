@@ -35,7 +35,8 @@ class CaseAdviceTest {
             advice/guests-threshold       | Set migration-threshold=3 and failure-timeout=10min in the resource defaults
             advice/fence-copied           | Set pcmk_host_list=fern2 on fence-fern2
             advice/shop-one-array         | Add the array san-2 in rack-2. Mirror the volume vm-disks of san-1 to san-2
-            advice/disk-in-host           | Move the disks of erp from kvm1-ssd to netapp
+            advice/disk-in-host           | Add the array san-1 in r1, powered by fa and fb, connected to swa and swb. \
+            Mirror the volume images of netapp to san-1. Move the disks of erp from kvm1-ssd to netapp
             advice/rings-on-one-switch    | Move one hb0 cable of kvm1 to kvm3 from swa to swb
             advice/pinned-connections     | Remove the constraints avoid-app1-on-kvm2, avoid-app1-on-kvm3, avoid-app2-on-kvm2 \
             and avoid-app2-on-kvm3

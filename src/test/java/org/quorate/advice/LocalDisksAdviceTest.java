@@ -163,10 +163,10 @@ class LocalDisksAdviceTest {
     }
 
     @Test
-    void aPairUsesTheArrayThatItHas() throws IOException {
+    void aPairUsesTheArrayThatItHasAndMirrorsIt() throws IOException {
         Topology after = cured(draft(FILES, "  storage:\n", "  storage:\n    - {name: shelf, protocol: FC}\n")).topology();
 
-        assertThat(volumes(after)).containsExactly("docs /dev/mapper/docs on [shelf]", "vgmail - on [shelf]");
+        assertThat(volumes(after)).containsExactly("docs /dev/mapper/docs on [shelf, san-1]", "vgmail - on [shelf, san-1]");
         assertThat(after.named(SharedStorage.class, "shelf").orElseThrow().luns()).map(Lun::size).contains(Optional.of(500));
         assertThat(after.named(Primitive.class, "docs-fs").orElseThrow().parameter("device")).contains("/dev/mapper/docs");
         assertThat(after.all(Clone.class)).isEmpty();

@@ -30,7 +30,6 @@ import org.quorate.model.edit.Assumed;
 import org.quorate.simulate.fencing.FencingBuilder;
 import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.simulate.safety.CheckedDesign;
-import org.quorate.simulate.safety.Price;
 
 /// First drafts that need SBD disks or a third place are finished by one safe plan.
 class SbdAdviceTest {
@@ -71,24 +70,37 @@ class SbdAdviceTest {
     }
 
     @Test
-    void remoteNodesInRacksGetADiskOnTheExistingArray() throws IOException {
+    void remoteNodesInRacksGetThreeDisksSoThatNoArrayResetsThem() throws IOException {
         Advice advice = finished(draft(RACKS));
         Facts facts = advice.after().facts();
 
         assertDiskIsLastLevel(facts);
-        assertThat(withSbdDisks(facts)).extracting(SharedStorage::name).containsExactly("array");
+        assertThat(withSbdDisks(facts)).extracting(SharedStorage::name).containsExactly("array", "sbd-target", "sbd-target-2");
         assertThat(facts.sbd().disks().value().orElseThrow()).as("no existing volume is overwritten").doesNotContain(
                 "/dev/disk/by-id/spare");
         assertThat(advice.edit().assumed()).extracting(Assumed::what).contains("SBD disk");
-        assertThat(advice.price().drawbacks()).extracting(Price::kind).contains(Price.Kind.NEW_DEPENDENCY);
         assertThat(advice.text()).contains("pcs cluster stop --all", "sbd query-watchdog", "Without sbd_remote")
                 .doesNotContain("cannot verify sbd");
     }
 
+    private static Design withOneDisk() throws IOException {
+        StringBuilder rest = new StringBuilder("""
+                    - primitive: fence-sbd
+                      agent: stonith:fence_sbd
+                      parameters: {devices: /dev/disk/by-id/spare, pcmk_host_list: "n1,n2,n3,r1,r2"}
+                  sbd: {disks: [/dev/disk/by-id/spare], options: {SBD_DELAY_START: "yes"}, header: {watchdog: 15, msgwait: 30}}
+                  fencingLevels:
+                """);
+        for (String node : List.of("n1", "n2", "n3", "r1", "r2")) {
+            rest.append("    - {level: %1$s-1, node: %1$s, index: 1, devices: [fence-%1$s]}\n".formatted(node));
+            rest.append("    - {level: %1$s-2, node: %1$s, index: 2, devices: [fence-sbd]}\n".formatted(node));
+        }
+        return draft(RACKS, "  constraints:", rest + "  constraints:");
+    }
+
     @Test
     void aPromiseSaysThatItReliesOnTheExistingSbdOfRemoteNodes() throws IOException {
-        Design withSbd = finished(draft(RACKS)).after().design();
-        Design stricter = withSbd.withGoals(GoalCases.parsed("quorate: 7\ngoals: [{survive: [storage]}]").goals());
+        Design stricter = withOneDisk().withGoals(GoalCases.parsed("quorate: 7\ngoals: [{survive: [storage]}]").goals());
 
         assertThat(finished(stricter).promise().text()).contains("cannot verify sbd");
     }
@@ -110,8 +122,7 @@ class SbdAdviceTest {
 
     @Test
     void aGoalForStorageGetsThreeDisks() throws IOException {
-        Design withOneDisk = finished(draft(RACKS)).after().design();
-        Design stricter = withOneDisk.withGoals(draft(RACKS, "[rack]", "[rack, storage]").goals());
+        Design stricter = withOneDisk().withGoals(draft(RACKS, "[rack]", "[rack, storage]").goals());
 
         assertThat(withSbdDisks(finished(stricter).after().facts())).hasSize(3);
     }

@@ -63,7 +63,7 @@ public final class ChangeGuard {
         WorseResultPrices worse = new WorseResultPrices(before, after);
         return common(before, after,
                 Set.of(Kind.REMOTE_WATCHDOG, Kind.WORSE_FAILURE, Kind.CONDITION, Kind.OUTDATED_SCENARIO, Kind.SLOWER_RECOVERY,
-                        Kind.NEW_DEPENDENCY, Kind.MANAGED_AGAIN))
+                        Kind.MANAGED_AGAIN))
                 .comparing(worse::ofPromises).comparing(worse::ofMissedGoals).comparing(() -> worse.ofSingleFailures(start))
                 .comparing(worse::ofSlowerRecovery).comparing(() -> ManagedAgain.between(before, after));
     }

@@ -13,7 +13,7 @@ public record Price(Kind kind, String text, Optional<Finding> finding, Optional<
 
     public enum Kind {
         STOPPED_SERVICE, LOST_FENCING, REMOTE_WATCHDOG, WRONG_HOST, ERROR, WORSE_FAILURE, GOAL, SCENARIO, ERASED_FACT, CONDITION,
-        OUTDATED_SCENARIO, SLOWER_RECOVERY, NEW_PLACE, NEW_DEPENDENCY, MANAGED_AGAIN, REFUSED
+        OUTDATED_SCENARIO, SLOWER_RECOVERY, NEW_PLACE, MANAGED_AGAIN, REFUSED
     }
 
     Price(Kind kind, String text) {
@@ -25,8 +25,7 @@ public record Price(Kind kind, String text, Optional<Finding> finding, Optional<
     }
 
     public boolean isUnsafe() {
-        return kind != Kind.CONDITION && kind != Kind.OUTDATED_SCENARIO && kind != Kind.SLOWER_RECOVERY && kind != Kind.NEW_DEPENDENCY
-                && kind != Kind.MANAGED_AGAIN;
+        return kind != Kind.CONDITION && kind != Kind.OUTDATED_SCENARIO && kind != Kind.SLOWER_RECOVERY && kind != Kind.MANAGED_AGAIN;
     }
 
     /// Returns the line that the command and the window show.
@@ -35,7 +34,6 @@ public record Price(Kind kind, String text, Optional<Finding> finding, Optional<
             case CONDITION -> "New condition: ";
             case OUTDATED_SCENARIO -> "Note: ";
             case SLOWER_RECOVERY -> "Slower afterwards: ";
-            case NEW_DEPENDENCY -> "New dependency: ";
             case MANAGED_AGAIN -> "Risk: ";
             case REFUSED -> "Not possible: ";
             default -> "Unsafe: ";

@@ -82,33 +82,26 @@ final class WorseResultPrices {
                 .toList();
     }
 
-    /// Finds the single failures that end worse, by the order of [Harm]. It names one that is unsafe, with two writers if any has them.
+    /// Names a single failure that ends worse, by the order of [Harm]: one with two writers if there is any.
     ///
     /// @param start the design before all steps of the plan. A failure that ends no worse than it did there has no price
     List<Price> ofSingleFailures(CheckedDesign start) {
         if (OwnerConflicts.of(after.facts()).count() > OwnerConflicts.of(before.facts()).count()) {
             return List.of(new Price(Kind.ERROR, "Conflicting resources could run on one node after a failover."));
         }
-        Map<String, HarmChange> singles = results.singles(_ -> true);
-        List<Map.Entry<String, HarmChange>> worse = singles.entrySet().stream().filter(single -> single.getValue().isWorse())
+        List<Map.Entry<String, HarmChange>> worse = results.singles(_ -> true).entrySet().stream()
+                .filter(single -> single.getValue().isWorse())
                 .sorted(Comparator.comparing(single -> !single.getValue().added().twoWriters())).toList();
         ResultComparison sinceStart = new ResultComparison(start.facts(), after.facts());
-        ArrayDependencies arrays = new ArrayDependencies(before.facts(), after.facts(), singles);
-        List<Price> prices = new ArrayList<>();
         for (Map.Entry<String, HarmChange> single : worse) {
             String failure = single.getKey();
-            if (sinceStart.singles(failure::equals).values().stream().noneMatch(HarmChange::isWorse)) {
-                continue;
-            }
-            Optional<Price> dependency = arrays.price(failure, single.getValue());
-            if (dependency.isEmpty()) {
+            if (sinceStart.singles(failure::equals).values().stream().anyMatch(HarmChange::isWorse)) {
                 String text = "Another failure gets worse: if %s, %s.".formatted(results.after().phrase(failure, ""),
                         single.getValue().now().text());
                 return List.of(new Price(Kind.WORSE_FAILURE, text, Optional.empty(), Optional.of(results.after().event(failure))));
             }
-            prices.add(dependency.get());
         }
-        return prices;
+        return List.of();
     }
 
     private static List<Price> brokenGoals(List<CellChange> cells) {
