@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import javafx.scene.control.Label;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.quorate.FixedDesigns;
@@ -13,9 +14,11 @@ import org.quorate.app.Frames;
 import org.quorate.app.TestWindow;
 import org.quorate.app.WindowExtension;
 import org.quorate.app.action.Command;
+import org.quorate.designfile.DesignText;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
+import org.quorate.model.Primitive;
 import org.quorate.model.Rack;
 import org.quorate.model.edit.Changes;
 
@@ -36,6 +39,27 @@ class DeletingTest {
         assertThat(window.design().topology().elements().size()).isZero();
         window.run(Command.UNDO);
         assertThat(window.design()).isSameAs(before);
+    }
+
+    @Test
+    void aRefusedDeletionOrCutSaysOnlyWhy(TestWindow window) throws Exception {
+        window.open(DesignText.parse("acl.yaml", """
+                quorate: 9
+                cluster:
+                  resources: [{primitive: web, agent: "systemd:web"}, {primitive: db, agent: "systemd:db"}]
+                  acls: [{aclRole: guest, permissions: [{kind: deny, xpath: "//primitive[1]"}]}]
+                """).design());
+        Design before = window.design();
+        for (Command command : List.of(Command.DELETE, Command.CUT)) {
+            window.select(before.topology().named(Primitive.class, "web").orElseThrow().id());
+            Frames.after(() -> {
+                window.actions().run(command);
+                assertThat(window.lookup(".note .label").queryAllAs(Label.class)).extracting(Label::getText)
+                        .anyMatch(text -> text.contains("the XPath //primitive[1] in ACL role guest"))
+                        .noneMatch(text -> text.contains("deleted"));
+            });
+            assertThat(window.design()).isSameAs(before);
+        }
     }
 
     /// The note stays for five seconds, so each deletion and the click on its "Undo" are one task.
