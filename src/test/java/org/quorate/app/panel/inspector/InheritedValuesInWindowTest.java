@@ -75,9 +75,9 @@ class InheritedValuesInWindowTest {
 
     @Test
     void anEmptyFieldShowsTheEffectiveValueAndItsSource() {
-        assertThat(prompt("edge", "reconnect_interval")).isEqualTo("300s (from template base)");
-        assertThat(prompt("edge", "resource-stickiness")).isEqualTo("100 (from resource defaults)");
-        assertThat(prompt("user", "nic")).isEqualTo("bond1 (from shared set shared)");
+        assertThat(prompt("edge", "reconnect_interval")).isEqualTo("300s (template base)");
+        assertThat(prompt("edge", "resource-stickiness")).isEqualTo("100 (resource defaults)");
+        assertThat(prompt("user", "nic")).isEqualTo("bond1 (shared set shared)");
     }
 
     @Test

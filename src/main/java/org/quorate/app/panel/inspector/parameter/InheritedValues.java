@@ -12,6 +12,7 @@ import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resolution;
 import org.quorate.model.Resource;
+import org.quorate.model.Term;
 import org.quorate.model.Topology;
 import org.quorate.model.Value;
 
@@ -53,7 +54,7 @@ final class InheritedValues {
     private void addSurroundings(Resource resource, String component, Facts facts) {
         for (Resource parent : facts.resources().parent(resource.name()).stream().toList()) {
             for (Resource outer : List.of(parent, facts.resources().outermost(parent))) {
-                sources.add(new Source(outer.name(), sets((Record) outer, component), false));
+                sources.add(new Source(Term.of(outer).one() + " " + outer.name(), sets((Record) outer, component), false));
             }
         }
         if (component.equals("metaAttributes")) {
@@ -80,11 +81,11 @@ final class InheritedValues {
         return winner(name).isPresent() && !NvSet.value(effective, name).equals(Optional.of(own));
     }
 
-    /// Returns what holds while the parameter's field is empty: `60s (from template remote)`.
+    /// Returns what holds while the parameter's field is empty: `60s (template remote)`.
     Optional<String> prompt(Parameter parameter) {
         String name = parameter.name();
         Optional<Source> source = winner(name).or(() -> sources.stream().filter(each -> supplies(each, name)).findFirst());
-        return source.map(each -> "%s (from %s)".formatted(text(parameter, NvSet.value(each.sets(), name).orElseThrow()), each.name()));
+        return source.map(each -> "%s (%s)".formatted(text(parameter, NvSet.value(each.sets(), name).orElseThrow()), each.name()));
     }
 
     private Optional<Source> winner(String name) {
