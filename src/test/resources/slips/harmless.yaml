@@ -1124,6 +1124,11 @@ wiring.power:
 
 # ---- Origin ----
 
+corosync.imported:
+  excuses: [set]
+  why: It says where the design came from. Nodes without an ID are then reported.
+  source: docs/design-file.md
+
 importedCib:
   excuses: [set]
   why: It says where the design came from, and changes no setting of quorum or fencing.

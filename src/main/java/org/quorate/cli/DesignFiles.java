@@ -183,7 +183,7 @@ final class DesignFiles {
     /// Files of two nodes look like two clusters unless their reports say whose they are.
     private void tellApart(List<Named> designs) {
         Map<List<String>, List<String>> byNodes = new LinkedHashMap<>();
-        designs.stream().filter(each -> !each.design().topology().cluster().corosync().layout().isEmpty())
+        designs.stream().filter(each -> each.design().topology().cluster().corosync().imported())
                 .filter(each -> !DesignText.looksLikeDesign(each.files().getFirst().text()))
                 .forEach(each -> byNodes.computeIfAbsent(each.design().topology().all(ClusterNode.class).map(ClusterNode::name).toList(),
                         _ -> new ArrayList<>()).add(each.name()));

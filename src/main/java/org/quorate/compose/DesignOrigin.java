@@ -12,7 +12,6 @@ public final class DesignOrigin {
     /// Whether the configuration was read from the files or the output of a cluster.
     public static boolean isImported(Topology topology) {
         Cluster cluster = topology.cluster();
-        return cluster.importedCib() || !cluster.corosync().layout().isEmpty() || !cluster.unknown().isEmpty()
-                || cluster.property("dc-version").isPresent();
+        return cluster.importedCib() || cluster.corosync().imported() || !cluster.unknown().isEmpty();
     }
 }

@@ -68,7 +68,7 @@ public final class CorosyncImport {
         Optional<String> transport = taken("transport");
         Corosync corosync = new Corosync(transport, links, totem(transport), quorum(nodeList.nodes(), quorumDevice.isPresent()), logging(),
                 entries(subsystems).stream().map(each -> new Corosync.Subsystem(each.getKey(), each.getValue())).toList(),
-                entries(others).stream().map(each -> new Corosync.Section(each.getKey(), each.getValue())).toList(), notes.text());
+                entries(others).stream().map(each -> new Corosync.Section(each.getKey(), each.getValue())).toList(), notes.text(), true);
         return new CorosyncParts(name, corosync, nodeList.nodes(), quorumDevice, problems);
     }
 

@@ -28,7 +28,7 @@ public final class PcsDefaults {
         List<String> files = topology.all(ClusterNode.class).flatMap(node -> node.platform().stream()).distinct()
                 .flatMap(platform -> Distribution.find(platform).stream()).map(Distribution::logFile).distinct().toList();
         // an import omits the options if they equal LOGGING
-        if (files.isEmpty() || !topology.cluster().corosync().layout().isEmpty()) {
+        if (files.isEmpty() || topology.cluster().corosync().imported()) {
             return LOGGING;
         }
         if (files.size() > 1) {

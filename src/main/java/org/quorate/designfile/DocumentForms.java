@@ -93,6 +93,8 @@ final class DocumentForms {
             Field.texts("logging", "Options of the logging section. Default: the options that pcs writes."),
             Field.list("subsystems", SUBSYSTEM, "Logging settings for individual Corosync subsystems."),
             Field.list("sections", SECTION, "Options of every other section."),
+            Field.flag("imported", "Whether corosync.conf was imported from a cluster. "
+                    + "Node IDs that the design omits are then not generated."),
             Field.withDefault("layout", Forms.TEXT, "",
                     "The lines of an imported corosync.conf, with `{}` where the design holds the value. Default: the layout of pcs.")).inLines();
 

@@ -22,7 +22,8 @@ final class Migrations {
             UnaryOperator.identity(), UnaryOperator.identity(), UnaryOperator.identity(), UnaryOperator.identity(),
             UnaryOperator.identity(), Migrations::from8);
 
-    private static final String ORIGIN = "importedCib";
+    private static final String CIB_ORIGIN = "importedCib";
+    private static final String COROSYNC_ORIGIN = "imported";
 
     private Migrations() {
     }
@@ -68,26 +69,43 @@ final class Migrations {
         return changed(named, "diagram", diagram -> eachValue(diagram, Migrations::positionAsList));
     }
 
-    /// Up to version 8, a schema meant that the CIB was imported.
+    /// Up to version 8, a schema meant that the CIB was imported, and a layout meant the same for corosync.conf.
     private static Mapping from8(Mapping root) {
-        return changed(root, "cluster", cluster -> cluster instanceof Mapping mapping ? withOrigin(mapping) : cluster);
+        Mapping ofCib = changed(root, "cluster", cluster -> withFlag(cluster, CIB_ORIGIN, "validateWith"));
+        return inCorosync(ofCib, corosync -> withFlag(corosync, COROSYNC_ORIGIN, "layout"));
     }
 
-    private static Mapping withOrigin(Mapping cluster) {
-        Optional<Entry> schema = cluster.entry("validateWith").filter(entry -> !(entry.value() instanceof Scalar value && value.isNothing()));
-        if (schema.isEmpty() || cluster.entry(ORIGIN).isPresent()) {
-            return cluster;
+    /// Adds a flag before the key that implies it.
+    private static Node withFlag(Node node, String flag, String implying) {
+        if (!(node instanceof Mapping mapping) || mapping.entry(flag).isPresent()) {
+            return node;
         }
-        List<Entry> entries = new ArrayList<>(cluster.entries());
-        entries.add(entries.indexOf(schema.get()),
-                new Entry(new Scalar(schema.get().key().place(), ORIGIN, true), new Scalar(schema.get().value().place(), "true", true)));
-        return cluster.withEntries(entries);
+        Entry sign = mapping.entry(implying).orElse(null);
+        if (sign == null || (sign.value() instanceof Scalar value && (value.isNothing() || value.text().isEmpty()))) {
+            return node;
+        }
+        List<Entry> entries = new ArrayList<>(mapping.entries());
+        entries.add(entries.indexOf(sign),
+                new Entry(new Scalar(sign.key().place(), flag, true), new Scalar(sign.value().place(), "true", true)));
+        return mapping.withEntries(entries);
     }
 
     /// Removes from a tree what a text of an earlier version only implies.
     static Mapping asIn(int version, Mapping root) {
-        return version >= FormatVersion.OF_STATED_ORIGIN ? root : changed(root, "cluster", cluster -> cluster instanceof Mapping mapping
-                ? mapping.withEntries(mapping.entries().stream().filter(entry -> !entry.name().equals(ORIGIN)).toList()) : cluster);
+        if (version >= FormatVersion.OF_STATED_ORIGIN) {
+            return root;
+        }
+        Mapping ofCib = changed(root, "cluster", cluster -> without(cluster, CIB_ORIGIN));
+        return inCorosync(ofCib, corosync -> without(corosync, COROSYNC_ORIGIN));
+    }
+
+    private static Mapping inCorosync(Mapping root, UnaryOperator<Node> change) {
+        return changed(root, "cluster", cluster -> cluster instanceof Mapping mapping ? changed(mapping, "corosync", change) : cluster);
+    }
+
+    private static Node without(Node node, String key) {
+        return node instanceof Mapping mapping
+                ? mapping.withEntries(mapping.entries().stream().filter(entry -> !entry.name().equals(key)).toList()) : node;
     }
 
     private static Node positionAsList(Node spot) {

@@ -11,6 +11,7 @@ import org.quorate.designfile.form.FormatVersion;
 import org.quorate.designfile.yaml.InPlace;
 import org.quorate.designfile.yaml.Node.Mapping;
 import org.quorate.finding.UnusableFileException;
+import org.quorate.model.Cluster;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
 import org.quorate.model.FencingLevel;
@@ -51,7 +52,9 @@ final class TextChange {
         }
         Mapping present = DesignText.tree(old.design(), FormatVersion.FIRST);
         Mapping wanted = DesignText.tree(next, FormatVersion.FIRST);
-        if (present.equals(wanted) && old.design().topology().cluster().importedCib() == next.topology().cluster().importedCib()) {
+        Cluster was = old.design().topology().cluster();
+        Cluster now = next.topology().cluster();
+        if (present.equals(wanted) && was.importedCib() == now.importedCib() && was.corosync().imported() == now.corosync().imported()) {
             return Optional.of(text);
         }
         int version = DesignText.versionAfterChange(old);

@@ -108,7 +108,8 @@ public final class CommandMerge {
         Cluster own = design.topology().cluster();
         return own.withName(ValueMerge.of(own.name(), before.name(), after.name()))
                 .withSbd(ValueMerge.of(own.sbd(), before.sbd(), after.sbd()))
-                .withCorosync(ValueMerge.of(own.corosync(), former.corosync(), present.corosync()).withLayout(own.corosync().layout()))
+                .withCorosync(ValueMerge.of(own.corosync(), former.corosync(), present.corosync()).withLayout(own.corosync().layout())
+                        .withImported(own.corosync().imported()))
                 .withProperties(ValueMerge.of(own.properties(), former.properties(), present.properties()))
                 .withResourceDefaults(ValueMerge.of(own.resourceDefaults(), former.resourceDefaults(), present.resourceDefaults()))
                 .withOperationDefaults(ValueMerge.of(own.operationDefaults(), former.operationDefaults(), present.operationDefaults()));

@@ -197,7 +197,7 @@ final class Reimport {
         if (!imported.hasCib() && !fresh.name().equals(old.name()) && !NodeMatch.isUnnamed(fresh)) {
             options.put("name", fresh.name());
         }
-        boolean keepsId = !imported.hasCorosync() && (unsaid.isListing() || isLaid(existing.topology().cluster().corosync()));
+        boolean keepsId = !imported.hasCorosync() && (unsaid.isListing() || existing.topology().cluster().corosync().imported());
         Optional<String> nodeId = keepsId ? old.nodeId().or(fresh::nodeId) : fresh.nodeId().or(old::nodeId);
         return new ClusterNode(old.id(), cib.name(), nodeId, old.machine().or(() -> machineFor(fresh)),
                 corosync.addresses(), corosync.votes(), options, cib.attributes(), cib.utilization(), old.platform(), corosync.deviations(),
@@ -253,7 +253,7 @@ final class Reimport {
 
     private Cluster cluster(Cluster old, Cluster fresh) {
         Cluster cib = imported.hasCib() ? unsaid.kept(old, fresh) : old;
-        boolean keepsName = fresh.name().isEmpty() || !imported.hasCorosync() && isLaid(old.corosync()) && !old.name().isEmpty();
+        boolean keepsName = fresh.name().isEmpty() || !imported.hasCorosync() && old.corosync().imported() && !old.name().isEmpty();
         Corosync corosync = imported.hasCorosync() ? withNetworks(old.corosync(), fresh.corosync()).withLayout(layout(fresh, old.name()))
                 : imported.hasCib() ? old.corosync().withoutWhatTheCibLacked() : old.corosync();
         boolean changesOptions = !imported.hasCorosync() && imported.form().equals(Optional.of(Form.PCS_COMMANDS));
@@ -284,10 +284,6 @@ final class Reimport {
         Map<String, String> options = new LinkedHashMap<>(old);
         options.putAll(fresh);
         return options;
-    }
-
-    private static boolean isLaid(Corosync corosync) {
-        return !corosync.layout().isEmpty();
     }
 
     /// that of the file, with the ids that its nodes have here, and with what only the design knows kept out of it

@@ -20,15 +20,17 @@ import java.util.stream.Stream;
 /// @param layout     how an imported file is laid out: its lines in their order, with comments, blank lines and what has no
 ///                   place elsewhere in the design, and with slots for the values that have one; empty: as pcs lays it out.
 ///                   `org.quorate.corosync.Layout` knows its form
+/// @param imported   whether it was read from a cluster's file. Quorate then adds nothing that pcs would write, such as node ids.
 public record Corosync(Optional<String> transport, List<Link> links, Map<String, String> totem, Map<String, String> quorum,
-                       Map<String, String> logging, List<Subsystem> subsystems, List<Section> sections, String layout) {
+                       Map<String, String> logging, List<Subsystem> subsystems, List<Section> sections, String layout,
+                       boolean imported) {
 
     public static final Corosync DEFAULT = new Corosync(Optional.empty(), List.of(), Map.of(), Map.of(), Map.of());
 
     /// One that pcs could have written.
     public Corosync(Optional<String> transport, List<Link> links, Map<String, String> totem, Map<String, String> quorum,
                     Map<String, String> logging) {
-        this(transport, links, totem, quorum, logging, List.of(), List.of(), "");
+        this(transport, links, totem, quorum, logging, List.of(), List.of(), "", false);
     }
 
     /// What the layout notes of a node that the CIB lacks; it is never written into a corosync.conf.
@@ -137,22 +139,26 @@ public record Corosync(Optional<String> transport, List<Link> links, Map<String,
     }
 
     public Corosync withTransport(Optional<String> newTransport) {
-        return new Corosync(newTransport, links, totem, quorum, logging, subsystems, sections, layout);
+        return new Corosync(newTransport, links, totem, quorum, logging, subsystems, sections, layout, imported);
     }
 
     public Corosync withLinks(List<Link> newLinks) {
-        return new Corosync(transport, newLinks, totem, quorum, logging, subsystems, sections, layout);
+        return new Corosync(transport, newLinks, totem, quorum, logging, subsystems, sections, layout, imported);
     }
 
     public Corosync withTotem(Map<String, String> newTotem) {
-        return new Corosync(transport, links, newTotem, quorum, logging, subsystems, sections, layout);
+        return new Corosync(transport, links, newTotem, quorum, logging, subsystems, sections, layout, imported);
     }
 
     public Corosync withQuorum(Map<String, String> newQuorum) {
-        return new Corosync(transport, links, totem, newQuorum, logging, subsystems, sections, layout);
+        return new Corosync(transport, links, totem, newQuorum, logging, subsystems, sections, layout, imported);
     }
 
     public Corosync withLayout(String newLayout) {
-        return new Corosync(transport, links, totem, quorum, logging, subsystems, sections, newLayout);
+        return new Corosync(transport, links, totem, quorum, logging, subsystems, sections, newLayout, imported);
+    }
+
+    public Corosync withImported(boolean isImported) {
+        return new Corosync(transport, links, totem, quorum, logging, subsystems, sections, layout, isImported);
     }
 }

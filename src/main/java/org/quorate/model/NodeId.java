@@ -22,7 +22,7 @@ public final class NodeId {
     ///
     /// Source: corosync exec/totemconfig.c (`generate_nodeid`)
     public static Optional<Long> derived(Corosync corosync, ClusterNode node) {
-        boolean byAddress = !corosync.layout().isEmpty()
+        boolean byAddress = corosync.imported()
                 && corosync.transport().filter(transport -> transport.equals("udp") || transport.equals("udpu")).isPresent();
         boolean positive = corosync.totem().getOrDefault("clear_node_high_bit", "no").equals("yes");
         return node.addresses().stream().filter(_ -> byAddress).findFirst().flatMap(IpAddress::parseV4)

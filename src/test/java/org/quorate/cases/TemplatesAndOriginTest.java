@@ -7,13 +7,16 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.quorate.analysis.Facts;
+import org.quorate.compose.DesignOrigin;
 import org.quorate.designfile.DesignText;
 import org.quorate.diff.Hazard;
 import org.quorate.diff.Hazards;
 import org.quorate.finding.Finding;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
+import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
+import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Checker;
 import org.quorate.rules.catalogue.RuleCatalogue;
@@ -126,6 +129,26 @@ class TemplatesAndOriginTest {
         assertThat(old.design().topology().cluster().importedCib()).isTrue();
         assertThat(saved).contains("quorate: 9", "importedCib: true", "# ours", "node1..node3");
         assertThat(design(saved).topology().cluster()).isEqualTo(edited.topology().cluster());
+    }
+
+    @Test
+    void onlyAnEarlierFormatTakesALayoutForAnImport() throws UnusableFileException {
+        String text = "quorate: 8\ncluster:\n  name: shop\n  corosync:\n    layout: '# ours'\n";
+        DesignText.Parsed old = DesignText.parse("old.yaml", text);
+
+        String saved = DesignText.write(Changes.cluster(old.design(), cluster -> cluster.withName("other")), old.comments());
+
+        assertThat(DesignOrigin.isImported(old.design().topology())).isTrue();
+        assertThat(saved).contains("quorate: 9", "imported: true");
+        assertThat(DesignOrigin.isImported(design(text.replace("quorate: 8", "quorate: 9")).topology())).isFalse();
+    }
+
+    @Test
+    void aVersionPropertyDoesNotMakeAPlanAnImport() throws UnusableFileException {
+        Design plan = design("quorate: 9\ncluster:\n  nodes: [{node: a, platform: rhel-9}]\n  properties: {dc-version: 2.1.7}\n");
+
+        assertThat(DesignOrigin.isImported(plan.topology())).isFalse();
+        assertThat(NvSet.text(Facts.of(plan.topology()).topology().cluster().resourceDefaults(), "resource-stickiness")).contains("1");
     }
 
     private static List<String> results(Design design) {

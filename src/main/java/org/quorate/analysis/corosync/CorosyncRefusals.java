@@ -102,7 +102,7 @@ public final class CorosyncRefusals {
                         .filter(address -> isMulticast && !"yes".equals(link.options().get("broadcast"))
                                 && Addresses.isIn(address, IpAddress.isV6(address) ? "ff00::/8" : "224.0.0.0/4").equals(Optional.of(false)))
                         .map(address -> new Refusal("mcastaddr", "mcastaddr %s is not a multicast address".formatted(address))),
-                when(Links.of(facts).isKnet() && !corosync.layout().isEmpty() && place > 0 && !nodes.isEmpty()
+                when(Links.of(facts).isKnet() && corosync.imported() && place > 0 && !nodes.isEmpty()
                         && nodes.stream().allMatch(node -> node.addresses().size() > place && node.addresses().get(place).isEmpty()),
                         "linknumber", "link %d has an interface section, but no node has an address on that link".formatted(link.number())))
                 .flatMap(each -> each);

@@ -14,7 +14,7 @@ public final class CibOnlyNodes {
 
     public static List<ClusterNode> in(Topology topology) {
         Cluster cluster = topology.cluster();
-        boolean both = cluster.importedCib() && !cluster.corosync().layout().isEmpty();
+        boolean both = cluster.importedCib() && cluster.corosync().imported();
         List<ClusterNode> nodes = both ? topology.all(ClusterNode.class).toList() : List.of();
         return nodes.stream().allMatch(node -> node.addresses().isEmpty()) ? List.of()
                 : nodes.stream().filter(node -> node.addresses().isEmpty()).toList();

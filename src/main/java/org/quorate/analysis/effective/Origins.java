@@ -19,7 +19,7 @@ public record Origins(boolean cib, boolean corosync, boolean sbd) {
     public static Origins of(Topology topology) {
         Cluster cluster = topology.cluster();
         boolean fromCib = cluster.importedCib();
-        boolean fromCorosync = !cluster.corosync().layout().isEmpty();
+        boolean fromCorosync = cluster.corosync().imported();
         boolean cib = !fromCorosync || fromCib || !cluster.properties().isEmpty() || topology.all(Resource.class).findAny().isPresent();
         boolean corosync = !fromCib || fromCorosync || isConnected(topology);
         boolean partial = Stream.of(ClusterPart.PROPERTIES, ClusterPart.RESOURCES, ClusterPart.FENCE_DEVICES, ClusterPart.PARAMETERS)

@@ -141,7 +141,7 @@ public final class ClusterSoftware {
 
     /// Whether corosync.conf is generated, not imported, and is for the Corosync 2 of the distribution.
     public boolean generatesCorosync2() {
-        return shipsCorosync2() && isCorosync2() && topology.cluster().corosync().layout().isEmpty();
+        return shipsCorosync2() && isCorosync2() && !topology.cluster().corosync().imported();
     }
 
     /// The transport that exports write: the design's, or else the distribution's default.

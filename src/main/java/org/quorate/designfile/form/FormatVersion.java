@@ -9,7 +9,7 @@ public final class FormatVersion {
     /// From this version on, a file may omit what follows from the rest, so the same words can mean more than in version 1.
     public static final int OF_SHORT_FORMS = 2;
 
-    /// From this version on, `importedCib` states the origin of a design. Before, `validateWith` implied it.
+    /// From this version on, `importedCib` and `imported` state the origin of a design. Before, `validateWith` and `layout` implied it.
     public static final int OF_STATED_ORIGIN = 9;
 
     /// From this version on, a profile can call parameters of an agent `harmless`.

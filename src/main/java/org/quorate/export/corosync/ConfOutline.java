@@ -139,7 +139,7 @@ final class ConfOutline {
                 .forEach(i -> all.put("ring" + linkNumber(i) + "_addr", node.addresses().get(i)));
         all.put("name", node.corosync().getOrDefault("name", node.name()));
         // a file without node ids is one that corosync numbers by address
-        if (corosync.layout().isEmpty() || node.nodeId().isPresent()) {
+        if (!corosync.imported() || node.nodeId().isPresent()) {
             all.put("nodeid", nodeId);
         }
         node.votes().ifPresent(votes -> all.put("quorum_votes", Integer.toString(votes)));

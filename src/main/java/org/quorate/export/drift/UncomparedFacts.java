@@ -40,7 +40,7 @@ final class UncomparedFacts {
             Map<String, Integer> header = seen.cluster().sbd().get().header();
             settings = settings.withSbd(settings.sbd().map(sbd -> sbd.withHeader(header)));
         }
-        if (!own.cluster().corosync().layout().isEmpty() || !hasComparableCorosync(seen)) {
+        if (own.cluster().corosync().imported() || !hasComparableCorosync(seen)) {
             settings = settings.withCorosync(seen.cluster().corosync());
         }
         return design.withInfo(cluster.info()).withTopology(own.withElements(Elements.of(elements)).withCluster(settings));

@@ -35,7 +35,7 @@ record TieBreakerState(boolean isWatchdogOnly, boolean isOn) {
     /// The setup of a design gets the option from pcs. The files of a cluster are taken as they are.
     private static boolean isOn(Facts facts) {
         Cluster cluster = facts.topology().cluster();
-        boolean isOfCluster = !cluster.corosync().layout().isEmpty() || cluster.property("have-watchdog").isPresent();
+        boolean isOfCluster = cluster.corosync().imported() || cluster.property("have-watchdog").isPresent();
         boolean isSetBySetup = !isOfCluster && isRequired(facts);
         return cluster.corosync().isQuorumOptionOn(OPTION) || facts.sbd().breaksTies() || isSetBySetup;
     }

@@ -41,7 +41,7 @@ final class Net13StaticAddresses extends BuiltInRule {
     private static Stream<Problem> lacking(Topology topology) {
         List<ClusterNode> bare =
                 topology.all(ClusterNode.class).filter(node -> node.addresses().stream().allMatch(String::isBlank)).toList();
-        return bare.isEmpty() || !topology.cluster().corosync().layout().isEmpty() ? Stream.empty() : Stream.of(Problem.alike(bare,
+        return bare.isEmpty() || topology.cluster().corosync().imported() ? Stream.empty() : Stream.of(Problem.alike(bare,
                 some -> Problem
                         .of("%s %s no corosync address.".formatted(Names.listed(some.stream().map(ClusterNode::name).toList(), 3),
                                 Count.form(some.size(), "has", "have")), some.stream().map(ClusterNode::id).toList()).withCase("no-address")

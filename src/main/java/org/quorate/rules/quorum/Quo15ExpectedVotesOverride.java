@@ -35,7 +35,7 @@ final class Quo15ExpectedVotesOverride extends BuiltInRule {
     }
 
     private static boolean hasNodeList(Facts facts) {
-        return facts.topology().cluster().corosync().layout().isEmpty()
+        return !facts.topology().cluster().corosync().imported()
                 || facts.topology().all(ClusterNode.class).anyMatch(node -> !node.addresses().isEmpty());
     }
 }

@@ -50,7 +50,7 @@ final class StartRefusal {
         if (!corosync.quorumProvider().isEmpty() && !Votes.PROVIDERS.contains(corosync.quorumProvider())) {
             return Optional.of("quorum provider " + corosync.quorumProvider() + " does not exist");
         }
-        boolean read = !corosync.layout().isEmpty();
+        boolean read = corosync.imported();
         if (read && Links.of(facts).isKnet() && facts.topology().all(ClusterNode.class).anyMatch(node -> node.nodeId().isEmpty())) {
             return Optional.of("knet requires a nodeid for each node");
         }

@@ -17,10 +17,8 @@ import org.quorate.finding.Finding;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.Machine;
-import org.quorate.model.NvSet;
 import org.quorate.model.Port;
 import org.quorate.model.Primitive;
-import org.quorate.model.Value;
 import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Checker;
@@ -59,7 +57,7 @@ class ConnectionAddressesTest {
     @Test
     void cablingLeavesOtherHostsAndImportedClustersAlone() throws Exception {
         Design imported = Changes.cluster(drawn(),
-                cluster -> cluster.withProperties(NvSet.with(cluster.properties(), "dc-version", Optional.of(Value.of("2.1.5")))));
+                cluster -> cluster.withImportedCib(true));
 
         assertThat(connections(cable(imported).design())).isEmpty();
         assertThat(connections(cable(drawn(), ElementId.of("relay2")).design())).hasSize(1);

@@ -65,7 +65,7 @@ class EditConsequencesTest {
                 - {primitive: fence-a, agent: "stonith:fence_ipmilan", parameters: {ip: 10.0.0.21, pcmk_host_list: a}}
                 - {primitive: fence-b, agent: "stonith:fence_ipmilan", parameters: {pcmk_host_list: b}}
             """;
-    private static final String IMPORTED = PLAN + "  properties: {dc-version: 2.1.5}\n";
+    private static final String IMPORTED = PLAN + "  importedCib: true\n";
 
     private static Design read(String text) throws Exception {
         return DesignText.parse("design.yaml", text).design();

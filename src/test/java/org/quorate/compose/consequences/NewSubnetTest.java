@@ -117,7 +117,7 @@ class NewSubnetTest {
         String plan = PLAN.replace(", subnet: 10.0.0.0/24", "");
 
         assertThat(changed(plan, "172.20.5.0/24")).contains("172.20.5.200").doesNotContain("10.0.0.11");
-        assertThat(changed(plan + "  properties: {dc-version: 2.1.5}\n", "172.20.5.0/24")).doesNotContain("172.20.5.11");
+        assertThat(changed(plan + "  importedCib: true\n", "172.20.5.0/24")).doesNotContain("172.20.5.11");
     }
 
     @Test

@@ -15,9 +15,7 @@ import org.quorate.model.AgentName;
 import org.quorate.model.Bundle;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
-import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
-import org.quorate.model.Value;
 import org.quorate.model.VirtualMachine;
 import org.quorate.model.edit.Assumed;
 import org.quorate.model.edit.Changes;
@@ -56,7 +54,7 @@ class GeneratedValuesTest {
     @Test
     void theDefinitionOfADeployedVmStays() {
         Design imported = Changes.cluster(drawn,
-                cluster -> cluster.withProperties(NvSet.with(cluster.properties(), "dc-version", Optional.of(Value.of("2.1.5")))));
+                cluster -> cluster.withImportedCib(true));
 
         assertThat(config(edit(Naming.of(imported, guest, "imap")).apply(imported), "vm-imap")).isEqualTo("/etc/libvirt/qemu/guest1.xml");
         assertThat(config(edit(Naming.deployed(drawn, guest, "imap")).apply(drawn), "vm-imap")).isEqualTo("/etc/libvirt/qemu/guest1.xml");

@@ -24,7 +24,8 @@ class Nod02NodeIdsTest {
 
     @Test
     void anIdInTheTotemSectionIsNone() {
-        Designs read = Designs.cluster().node("node1").addresses("node1", "10.33.0.1").transport("udpu").corosync(each -> each.withLayout("{nodes}"));
+        Designs read = Designs.cluster().node("node1").addresses("node1", "10.33.0.1").transport("udpu")
+                .corosync(each -> each.withImported(true));
 
         RuleVerdict.of(rule, id(read, "node1", null)).findsNothing();
         RuleVerdict.of(rule, id(read.totem("nodeid", "1"), "node1", null))

@@ -25,7 +25,7 @@ class Quo15ExpectedVotesOverrideTest {
 
     @Test
     void withoutANodeListTheNumberStays() {
-        RuleVerdict.of(rule, Designs.cluster().nodes(4).quorum("expected_votes", "3").corosync(each -> each.withLayout("totem {\n}\n")))
+        RuleVerdict.of(rule, Designs.cluster().nodes(4).quorum("expected_votes", "3").corosync(each -> each.withImported(true)))
                 .finds(on().at("expected_votes").as(Severity.ERROR).stating("3", "4")).offersNothing();
     }
 

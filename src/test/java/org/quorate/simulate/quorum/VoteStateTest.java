@@ -172,7 +172,7 @@ class VoteStateTest {
     void noNodeIsQuorateWithoutAProviderOrNodeIds() {
         VoteState none = running(Designs.cluster().nodes(3).quorum("provider", ""));
         VoteState misspelt = running(Designs.cluster().nodes(3).quorum("provider", "votequorum"));
-        VoteState nameless = running(Designs.cluster().nodes(1).corosync(each -> each.withLayout("{nodes}"))
+        VoteState nameless = running(Designs.cluster().nodes(1).corosync(each -> each.withImported(true))
                 .change(ClusterNode.class, "node1", each -> each.withNodeId(Optional.empty())));
 
         assertThat(signs(none)).isEqualTo("---");

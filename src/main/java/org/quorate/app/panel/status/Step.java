@@ -32,7 +32,7 @@ enum Step {
     /// An imported cluster is already built, so a subject that its files do not state is nothing to do. It appears once it is stated.
     boolean appliesTo(Design design) {
         Cluster cluster = design.topology().cluster();
-        boolean isImported = cluster.importedCib() || !cluster.corosync().layout().isEmpty();
+        boolean isImported = cluster.importedCib() || cluster.corosync().imported();
         return !isImported || isStatedIn(design);
     }
 

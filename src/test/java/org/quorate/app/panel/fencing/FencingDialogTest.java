@@ -25,13 +25,14 @@ import org.quorate.compose.fencing.PlannedLevel;
 import org.quorate.compose.fencing.Setups;
 import org.quorate.compose.table.Table.Position;
 import org.quorate.model.Design;
+import org.quorate.model.edit.Changes;
 
 @ExtendWith(WindowExtension.class)
 class FencingDialogTest {
 
     /// The dialog asks for the BMC addresses of an imported cluster, and proposes none.
     private static Design imported() {
-        return Setups.rooms(3).property("dc-version", "2.1.5").design();
+        return Changes.cluster(Setups.rooms(3).design(), cluster -> cluster.withImportedCib(true));
     }
 
     @Test

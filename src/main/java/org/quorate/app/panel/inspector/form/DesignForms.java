@@ -179,6 +179,8 @@ final class DesignForms {
                         context -> Optional.of(new Corosync.Subsystem("", Map.of())), subsystem -> !subsystem.name().isBlank())),
                 Field.of("sections", "Other corosync.conf sections", ListEditor.ofRecords("section", otherSection(),
                         context -> Optional.of(new Corosync.Section("system", Map.of())), section -> !section.path().isBlank())),
+                Field.of("imported", "", Controls.flag("Imported from a cluster"))
+                        .help("An imported corosync.conf gets no generated values, such as node IDs"),
                 Field.of("layout", "Layout of the imported file", TextEditor.area("default pcs layout"))
                         .help("Text of the imported corosync.conf; {} marks a value from another field. Edit comments, and options that have no field, here."));
     }
