@@ -124,7 +124,8 @@ public final class KnownParameters implements WideEditor<List<NvSet>> {
         if (rows.getChildren().isEmpty() || !inUse && !List.copyOf(editors.keySet()).equals(shown)) {
             rebuild(shown);
         } else if (!prompts(editors.keySet()).equals(prompts)) {
-            Optional<Parameter> focused = editors.keySet().stream().filter(each -> editors.get(each).node().isFocusWithin()).findFirst();
+            Optional<Parameter> focused = editors.entrySet().stream().filter(each -> each.getValue().node().isFocusWithin())
+                    .map(Map.Entry::getKey).findFirst();
             rebuild(List.copyOf(editors.keySet()));
             focused.ifPresent(this::focus);
         }
@@ -201,8 +202,9 @@ public final class KnownParameters implements WideEditor<List<NvSet>> {
     }
 
     private Editor<Optional<Value>> editor(Parameter parameter, Map<Parameter, Editor<Optional<Value>>> kept) {
-        EditorType<Optional<Value>> type = prompts.containsKey(parameter) ? ParameterEditor.of(parameter.asOptional(), prompts.get(parameter))
-                : ParameterEditor.of(parameter);
+        String prompt = prompts.get(parameter);
+        EditorType<Optional<Value>> type =
+                prompt == null ? ParameterEditor.of(parameter) : ParameterEditor.of(parameter.asOptional(), prompt);
         Editor<Optional<Value>> editor = kept.containsKey(parameter) ? kept.get(parameter)
                 : type.create(context, change -> set(parameter.name(), change));
         editor.node().setId("parameter-" + parameter.name());
