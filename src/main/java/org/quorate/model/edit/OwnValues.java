@@ -46,6 +46,10 @@ final class OwnValues {
             losers.addAll(own);
         }
         Topology result = resolution.keptIn(topology.withElements(topology.elements().with(withoutLosers)));
+        if (edited.size() == 1) {
+            // The object's references to its own parts follow the edit.
+            result = result.withElements(result.elements().with(withoutLosers));
+        }
         for (Setting loser : losers) {
             result = Overrides.changed(result, result.find(loser.owner().id()).orElseThrow(), loser::in);
         }

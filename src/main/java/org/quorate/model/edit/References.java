@@ -157,7 +157,8 @@ public final class References {
     }
 
     Design withoutUncoveredTargets(Design design) {
-        return nodes.isEmpty() ? design : devices.withoutUncoveredLists(design, device -> FenceTargetEditor.INSTANCE.without(device, nodes));
+        return nodes.isEmpty() ? design
+                : devices.withoutUncoveredLists(design, device -> FenceTargetEditor.INSTANCE.without(device, nodes));
     }
 
     /// Those that play nothing that goes, without what they expect of it.

@@ -88,7 +88,8 @@ final class ElementEdits {
         return Edit.of("Change " + what(forms, before, after) + " of the design", design -> design.withInfo(after.info()).withSettings(after.settings())
                 .withScenarios(after.scenarios()).withGoals(after.goals())
                 .withTopology(new Resolution(design.topology())
-                        .keptIn(new Topology(design.topology().elements(), after.topology().cluster(), after.topology().intentions()))));
+                        .keptIn(new Topology(design.topology().elements(), after.topology().cluster(), after.topology().intentions()))
+                        .withCluster(after.topology().cluster())));
     }
 
     /// The field itself, not the part of the design that has it.
