@@ -57,8 +57,8 @@ final class ElementEdits {
             }
             if (!before.equals(after) || records.size() == 1) {
                 what = changed.isEmpty() ? what(form, before, after) : what;
-                changed.add(withAgent((Element) stored, (Element) InheritedOperations.without(stored, after), design.topology()));
-                operations = operations.then(Edit.of("", each -> InheritedOperations.changed(each, before, after)));
+                changed.add(withAgent((Element) stored, InheritedOperations.without(stored, before, after), design.topology()));
+                operations = operations.then(Edit.of("", each -> InheritedOperations.changed(each, stored, before, after)));
             }
         }
         String whose = records.size() == 1 ? changed.getFirst().name() : Count.of(changed.size(), "object");

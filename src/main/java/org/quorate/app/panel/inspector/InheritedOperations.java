@@ -3,6 +3,7 @@ package org.quorate.app.panel.inspector;
 import java.util.Comparator;
 import java.util.List;
 import org.quorate.model.Design;
+import org.quorate.model.Element;
 import org.quorate.model.Inheritance;
 import org.quorate.model.Operation;
 import org.quorate.model.Primitive;
@@ -19,7 +20,7 @@ final class InheritedOperations {
     /// Returns a primitive with its effective operations, and any other record as it is.
     @SuppressWarnings("unchecked")
     static <R extends Record> R shown(R stored, Topology topology) {
-        if (!(stored instanceof Primitive primitive && inherits(primitive))) {
+        if (!(stored instanceof Primitive primitive && mayInherit(primitive))) {
             return stored;
         }
         Resolution resolution = new Resolution(topology);
@@ -34,24 +35,24 @@ final class InheritedOperations {
     }
 
     /// Returns what a form made of [#shown], with the stored operations again.
-    @SuppressWarnings("unchecked")
-    static <R extends Record> R without(R stored, R edited) {
-        return stored instanceof Primitive primitive && inherits(primitive)
-                ? (R) withOperations((Primitive) edited, primitive.operations())
-                : edited;
+    static Element without(Record stored, Record shown, Record edited) {
+        return stored instanceof Primitive own && !own.equals(shown)
+                ? withOperations((Primitive) edited, own.operations())
+                : (Element) edited;
     }
 
     /// Stores the change of the operations that [#without] leaves out.
-    static Design changed(Design design, Record shown, Record edited) {
-        if (shown instanceof Primitive old && inherits(old) && edited instanceof Primitive now && !old.operations().equals(now
-                .operations())) {
+    static Design changed(Design design, Record stored, Record shown, Record edited) {
+        if (!stored.equals(shown) && shown instanceof Primitive old && edited instanceof Primitive now
+                && !old.operations().equals(now.operations())) {
             return Changes.element(design, old.id(), Primitive.class, each -> withOperations(each, now.operations()));
         }
         return design;
     }
 
-    private static boolean inherits(Primitive primitive) {
-        return primitive.template().isPresent() || primitive.operationSet().reference().isPresent();
+    /// Operations beside a reference are invalid, and stay visible so that they can be removed.
+    private static boolean mayInherit(Primitive primitive) {
+        return primitive.operationSet().reference().isPresent() ? primitive.operations().isEmpty() : primitive.template().isPresent();
     }
 
     private static Primitive withOperations(Primitive primitive, List<Operation> operations) {
