@@ -101,7 +101,10 @@ fill_secrets() {
     for secret in "${@:2}"; do
         variable=${secret#*=}
         [[ $xml == *"QUORATE-SECRET(${secret%=*})"* ]] || continue
-        [[ -n ${!variable-} ]] || { echo "Set the secret, and try again:  read -rs $variable; export $variable" >&2; return 1; }
+        [[ -n ${!variable-} ]] || {
+            echo "Set the secret, and try again:  read -rs $variable; export $variable" >&2
+            return 1
+        }
         value=$(sed 's/&/\&amp;/g; s/</\&lt;/g; s/"/\&quot;/g' <<<"${!variable}")
         xml=${xml//"QUORATE-SECRET(${secret%=*})"/"$value"}
     done
