@@ -270,7 +270,7 @@ class EveryKeyInTheWindowTest {
 
     private void startWith(TestWindow window, Design design) {
         counts = false;
-        window.session().commit(Edit.of("Start again", _ -> design));
+        window.session().restore(Edit.of("Start again", _ -> design));
         counts = true;
     }
 
