@@ -10,7 +10,6 @@ import org.quorate.analysis.constraints.Subjects;
 import org.quorate.model.CibRule;
 import org.quorate.model.Constraint;
 import org.quorate.model.Design;
-import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.Primitive;
@@ -58,7 +57,7 @@ final class OuterConstraints {
         }
         String pattern = old;
         for (Resource original : facts.resources().topLevel().filter(each -> copies.containsKey(each.id())).toList()) {
-            String copy = facts.topology().find(copies.get(original.id())).map(Element::name).orElse(original.name());
+            String copy = facts.topology().find(copies.getOrDefault(original.id(), original.id())).orElse(original).name();
             pattern = Selectors.withCopy(pattern, original.name(), copy);
         }
         return location.withSubject(new LocationConstraint.Pattern(pattern));
