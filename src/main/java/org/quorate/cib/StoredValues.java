@@ -29,7 +29,7 @@ import org.quorate.model.Value;
 public final class StoredValues {
 
     /// The attributes of a bundle's container that Pacemaker passes on unread.
-    private static final List<String> COMMAND_LINES = List.of("options", "run-command");
+    public static final List<String> COMMAND_LINES = List.of("options", "run-command");
 
     private final String owner;
     private final Optional<AgentName> agent;

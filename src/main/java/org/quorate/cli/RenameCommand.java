@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
-import org.quorate.analysis.Facts;
 import org.quorate.cli.output.Streams;
 import org.quorate.cli.output.Terminal;
 import org.quorate.compose.Verdict;
@@ -101,10 +100,6 @@ final class RenameCommand implements Callable<Integer> {
     /// A guest node is no object of its own, and its VM can have another name.
     private Edit ofGuestNode(Design design, Primitive vm) throws Refusal {
         requireClusterName();
-        Facts facts = Facts.of(design.topology());
-        if (facts.nodes().find(name).isPresent() || facts.resources().exists(name)) {
-            throw new Refusal("A node or resource is already named %s. Choose another name.".formatted(name));
-        }
         return offered(Naming.ofGuestNode(design, vm.id(), old, name));
     }
 

@@ -6,12 +6,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.agents.Disclosure;
 import org.quorate.agents.StoredValue;
 import org.quorate.agents.StoredValue.Part;
 import org.quorate.cib.SecretPlaceholder;
 import org.quorate.cib.Secrets;
+import org.quorate.cib.StoredValues;
 import org.quorate.cib.XmlElement;
 import org.quorate.cib.XmlText;
 import org.quorate.finding.UnusableFileException;
@@ -23,6 +25,7 @@ public final class ChangedSecrets {
 
     /// also stands for the agent of the values within an alert
     private static final String ALERT = "alert";
+    private static final Set<String> OTHER_OWNERS = Set.of(ALERT, "recipient", "group", "clone", "master", "bundle", "node");
 
     private final MarkedSecrets marked;
     /// the values of each secret parameter, by what has it and its name
@@ -56,7 +59,8 @@ public final class ChangedSecrets {
     }
 
     private static String owner(XmlElement element, String around) {
-        boolean isOwner = element.attribute("class").isPresent() || element.attribute("template").isPresent() || isOfAlert(element);
+        boolean isOwner = element.attribute("class").isPresent() || element.attribute("template").isPresent()
+                || OTHER_OWNERS.contains(element.name());
         return isOwner ? element.attribute("id").orElse(around) : around;
     }
 
@@ -77,6 +81,10 @@ public final class ChangedSecrets {
         } else if (!text.isEmpty() && marked.has(agent, parameter) && !SecretPlaceholder.isKeptOutside(text)) {
             String placeholder = named(value.whole(false), met);
             attributes.put("value", SecretPlaceholder.parse(text).isPresent() ? text : placeholder);
+        }
+        for (String name : StoredValues.COMMAND_LINES) {
+            StoredValue line = new StoredValue(owner, Optional.empty(), false, name, element.attribute(name).orElse(""));
+            attributes.computeIfPresent(name, (_, _) -> line.replacing(Disclosure.passwords(line), part -> named(part, met)));
         }
         return new XmlElement(element.name(), attributes,
                 element.children().stream().map(child -> renamed(child, owner, agent, met)).toList());

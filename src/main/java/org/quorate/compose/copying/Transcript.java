@@ -3,6 +3,7 @@ package org.quorate.compose.copying;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +44,7 @@ import org.quorate.model.VirtualMachine;
 final class Transcript {
 
     private static final Pattern DOMAIN_FILE = Pattern.compile("[^/]+(?=\\.xml$)");
+    private static final String CONTROL_PORT = "control-port";
 
     private final Topology into;
     private final Topology copies;
@@ -50,6 +52,7 @@ final class Transcript {
     private final Map<ElementId, ElementId> ids;
     private final Map<String, String> names;
     private final Fresh fresh;
+    private final Set<String> controlPorts = new HashSet<>();
     private final Map<String, Optional<String>> addresses = new HashMap<>();
 
     /// @param copies the elements to write
@@ -58,6 +61,8 @@ final class Transcript {
         this.into = new Resolution(into).topology();
         this.copies = copies;
         this.taken = Addresses.used(this.into);
+        into.all(Bundle.class).flatMap(bundle -> bundle.network().stream())
+                .forEach(network -> Optional.ofNullable(network.options().get(CONTROL_PORT)).ifPresent(controlPorts::add));
         this.names = names;
         this.ids = ids;
         this.fresh = fresh;
@@ -104,12 +109,23 @@ final class Transcript {
                 && into.all(Equipment.class).noneMatch(other -> other.supplies().contains(supply))).isPresent();
     }
 
-    /// the replicas of a copied bundle get the next addresses
+    /// the replicas of a copied bundle get the next addresses, or else the next port of their hosts
     private Map<String, String> moved(Map<String, String> network) {
         Map<String, String> moved = new LinkedHashMap<>(network);
         Optional.ofNullable(network.get("ip-range-start")).ifPresent(first -> next(Optional.of(first))
                 .ifPresentOrElse(address -> moved.put("ip-range-start", address), () -> moved.remove("ip-range-start")));
+        if (!moved.containsKey("ip-range-start")) {
+            moved.computeIfPresent(CONTROL_PORT, (_, port) -> port.matches("\\d{1,5}") ? freePort(Integer.parseInt(port)) : port);
+        }
         return moved;
+    }
+
+    private String freePort(int first) {
+        int port = first;
+        while (!controlPorts.add(Integer.toString(port))) {
+            port++;
+        }
+        return Integer.toString(port);
     }
 
     private Record components(Record record) {

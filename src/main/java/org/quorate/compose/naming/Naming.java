@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.analysis.addresses.Addresses;
 import org.quorate.analysis.fencing.Fencing;
 import org.quorate.compose.DesignOrigin;
@@ -68,6 +69,12 @@ public final class Naming {
             return Verdict.refused("A name is required");
         }
         Element element = found.get();
+        Optional<Node> described = element instanceof RemoteNodeEntry
+                ? Facts.of(design.topology()).nodes().find(element.name()).filter(node -> !node.isClusterNode())
+                : Optional.empty();
+        if (described.isPresent()) {
+            return ofNode(design, described.get(), name, asOne, isDeployed);
+        }
         List<ElementId> together = asOne ? together(design, element) : List.of(id);
         if (SEPARATOR.matcher(name).find() && isNode(design, together)) {
             return Verdict.refused("A node name cannot contain a space, comma, colon, semicolon or equals sign");
@@ -84,8 +91,21 @@ public final class Naming {
         return unlessBroken(design, after, element.name(), name, whole.assuming(DomainFiles.kept(design, after)), id);
     }
 
+    /// The entry of a remote or guest node is a part of that node, and follows its name.
+    private static Verdict ofNode(Design design, Node node, String name, boolean asOne, boolean isDeployed) {
+        Optional<ElementId> namesake = design.topology().find(node.machine(), Machine.class)
+                .filter(machine -> asOne && machine.name().equals(node.name())).map(Element::id);
+        return node.kind() == Node.Kind.GUEST && namesake.isEmpty() ? ofGuestNode(design, node.element(), node.name(), name)
+                : of(design, namesake.orElse(node.element()), name, asOne, isDeployed);
+    }
+
     /// For a guest node alone, which is no object of its own.
     public static Verdict ofGuestNode(Design design, ElementId vmResource, String old, String name) {
+        Facts facts = Facts.of(design.topology());
+        boolean isTaken = facts.nodes().find(name).filter(node -> !node.element().equals(vmResource)).isPresent();
+        if (isTaken || facts.resources().exists(name)) {
+            return Verdict.refused("A node or resource is already named %s. Choose another name".formatted(name));
+        }
         Edit renaming = Renaming.guestNode(vmResource, name);
         return unlessBroken(design, renaming.apply(design), old, name, renaming, vmResource);
     }

@@ -34,14 +34,11 @@ import org.quorate.model.Tag;
 import org.quorate.model.TicketConstraint;
 import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.Edit;
+import org.quorate.model.edit.Unwrapping;
 
 /// Collects the changes that give resources another type: the clone, the constraints that refer to it, and the monitors of its roles.
 public final class TypeConversion {
 
-    private static final Set<String> OF_PROMOTION =
-            Set.of("promotable", "promoted-max", "promoted-node-max", "master-max", "master-node-max");
-    private static final Set<String> OF_CLONES =
-            Set.of("clone-max", "clone-min", "clone-node-max", "globally-unique", "interleave", "notify", "ordered");
     private static final Optional<String> TRUE = Optional.of("true");
 
     private final Draft draft;
@@ -78,7 +75,8 @@ public final class TypeConversion {
             clone = withAllPromoted(TypeChoice.withMeta(clone, "promotable", TRUE), resource, primitives);
             primitives.forEach(this::addRoleOperations);
         } else if (before == ResourceType.PROMOTABLE) {
-            clone = Components.with(clone.withMetaAttributes(without(clone.metaAttributes(), OF_PROMOTION)), "master", false);
+            List<NvSet> meta = Unwrapping.without(clone.metaAttributes(), Unwrapping.PROMOTION_OPTIONS::contains);
+            clone = Components.with(clone.withMetaAttributes(meta), "master", false);
             primitives.forEach(this::removeRoleMonitors);
             removeRoles(ResourceSelection.parts(draft.facts(), resource).collect(Collectors.toSet()));
         }
@@ -118,12 +116,11 @@ public final class TypeConversion {
         return Stream.of(AgentTrait.NEEDS_NOTIFY, AgentTrait.FOLLOWS_NOTIFY).anyMatch(draft.facts().agent(primitive)::is);
     }
 
-    /// The child keeps the attributes that it inherited from the clone, such as `target-role`.
+    /// The removal of the clone passes its attributes to the child.
     private ElementId unwrap(Clone clone) {
         Resource child = present(draft.facts().resources().find(clone.child()).orElseThrow(), Resource.class);
-        List<NvSet> meta = without(clone.metaAttributes(), OF_CLONES);
-        put(child.withMetaAttributes(inherit(child, child.metaAttributes(), meta))
-                .withInstanceAttributes(inherit(child, child.instanceAttributes(), clone.instanceAttributes())));
+        Stream.concat(Unwrapping.inheritedMeta(child, clone).stream(), Unwrapping.inheritedParameters(child, clone).stream())
+                .flatMap(set -> set.pairs().stream()).forEach(pair -> effects.add("%s moves to %s.".formatted(pair.name(), child.name())));
         retarget(clone.name(), child.name());
         all(Tag.class).stream().filter(tag -> tag.references().contains(clone.name())).forEach(tag -> {
             put(tag.withReferences(
@@ -133,19 +130,6 @@ public final class TypeConversion {
         effects.add("%s and its clone options are deleted.".formatted(clone.name()));
         removed.add(clone.id());
         return child.id();
-    }
-
-    private List<NvSet> inherit(Resource child, List<NvSet> own, List<NvSet> inherited) {
-        Set<String> overridden = own.stream().filter(set -> set.rule().isEmpty()).flatMap(set -> set.pairs().stream()).map(Nv::name)
-                .collect(Collectors.toSet());
-        List<NvSet> moved = without(inherited, overridden);
-        moved.forEach(set -> set.pairs().forEach(pair -> effects.add("%s moves to %s.".formatted(pair.name(), child.name()))));
-        return Stream.concat(own.stream(), moved.stream()).toList();
-    }
-
-    private static List<NvSet> without(List<NvSet> sets, Set<String> names) {
-        return sets.stream().map(set -> set.withPairs(set.pairs().stream().filter(pair -> !names.contains(pair.name())).toList()))
-                .filter(set -> !set.pairs().isEmpty() || set.reference().isPresent()).toList();
     }
 
     private void retarget(String from, String to) {

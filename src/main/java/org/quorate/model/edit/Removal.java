@@ -16,7 +16,7 @@ import org.quorate.model.Resolution;
 import org.quorate.model.Topology;
 
 /// Taking elements out of a design, together with what cannot be without them, and with every reference to them.
-/// Objects that shared a part with them get a copy of that part.
+/// Objects that shared a part with them get a copy of that part, and members keep what they inherited.
 public final class Removal {
 
     private Removal() {
@@ -66,7 +66,7 @@ public final class Removal {
         Elements elements = design.topology().elements();
         References lost = References.to(elements, gone);
         // A device can lose a list of targets that another one shares. That one gets a copy, and then loses the same targets.
-        Elements others = elements.without(gone);
+        Elements others = elements.without(gone).with(Unwrapping.orphans(design.topology(), gone));
         List<Element> primitives = others.of(Primitive.class).map(lost::droppedFrom).toList();
         Topology left = new Resolution(design.topology()).keptIn(design.topology().withElements(others.with(primitives)));
         Elements done = Elements.of(primitives);

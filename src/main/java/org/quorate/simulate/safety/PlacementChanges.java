@@ -16,6 +16,7 @@ import org.quorate.model.Bundle;
 import org.quorate.model.ElementId;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
+import org.quorate.model.Score;
 import org.quorate.simulate.comparison.Harm;
 import org.quorate.simulate.safety.Price.Kind;
 import org.quorate.text.Names;
@@ -80,7 +81,7 @@ final class PlacementChanges {
         startedResource(earlierStart, laterStart).ifPresent(change -> prices.add(new Price(Kind.NEW_PLACE, change + ".")));
         LongWork.mapInParallel("simulating failures", representatives(), this::prices).forEach(prices::addAll);
         new Concentration(before, after).price().ifPresent(prices::add);
-        openedNode().ifPresent(prices::add);
+        openedNode().or(this::overriddenPreference).ifPresent(prices::add);
         Set<Kind> seen = EnumSet.noneOf(Kind.class);
         return prices.stream().filter(price -> seen.add(price.kind())).toList();
     }
@@ -159,6 +160,27 @@ final class PlacementChanges {
             }
         }
         return Optional.empty();
+    }
+
+    /// Finds a resource that leaves a node although it still prefers that node with score INFINITY.
+    private Optional<Price> overriddenPreference() {
+        for (SameNode node : nodes) {
+            for (Map.Entry<ElementId, Set<String>> running : earlierStart.nodes().entrySet()) {
+                Set<String> places = laterStart.nodes().get(running.getKey());
+                boolean leaves = places != null && running.getValue().contains(node.before().name())
+                        && !places.contains(node.after().name());
+                if (leaves && insistsOn(before, running.getKey(), node.before()) && insistsOn(after, running.getKey(), node.after())) {
+                    return Optional.of(new Price(Kind.NEW_PLACE, "%s would leave %s, which it prefers with score INFINITY."
+                            .formatted(listed(List.of(running.getKey())), node.before().name())));
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static boolean insistsOn(Facts facts, ElementId id, Node node) {
+        Resource resource = facts.topology().find(id, Resource.class).orElseThrow();
+        return facts.locations().score(resource, node).orElse(0) >= Score.LIMIT;
     }
 
     private boolean needsNode(Resource resource) {

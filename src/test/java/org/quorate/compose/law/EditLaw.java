@@ -14,6 +14,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.compose.Offer;
 import org.quorate.compose.Verdict;
@@ -26,6 +27,7 @@ import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
+import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 import org.quorate.model.edit.Edit;
 import org.quorate.model.edit.References;
@@ -135,7 +137,17 @@ final class EditLaw {
         if (facts.nodes().all().stream().anyMatch(node -> !after.topology().elements().contains(node.element()))) {
             facts.topology().fenceDevices().forEach(device -> announced.add(device.name()));
         }
-        record(start, "deletions", element.name(), faults(start, ExportedCib.of(folder, after), announced, UnaryOperator.identity()));
+        ExportedCib rest = ExportedCib.of(folder, after);
+        List<String> faults = faults(start, rest, announced, UnaryOperator.identity());
+        // A member stores what it has inherited, so only its effective values are the same.
+        Stream<Primitive> members = element instanceof Resource parent ? facts.resources().primitives(parent) : Stream.empty();
+        for (String member : members.map(Primitive::name).filter(name -> !announced.contains(name)).toList()) {
+            faults.remove("changes " + member);
+            if (!start.cib().inheritedValues(member).equals(rest.inheritedValues(member))) {
+                faults.add("changes the values of " + member);
+            }
+        }
+        record(start, "deletions", element.name(), faults);
     }
 
     /// A resource must also be complete when it is pasted into another design, together with its machine and container.

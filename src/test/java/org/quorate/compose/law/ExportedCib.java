@@ -35,6 +35,9 @@ import org.xml.sax.SAXException;
 final class ExportedCib {
 
     private static final Set<String> OBJECTS = Set.of("primitive", "template", "group", "clone", "bundle", "alert", "node");
+    /// The options that describe a group or clone itself.
+    private static final Pattern OF_PARENTS =
+            Pattern.compile("(clone|master|promoted)-.*|promotable|globally-unique|interleave|notify|ordered|collocated");
 
     private final Path folder;
     private final String text;
@@ -100,6 +103,36 @@ final class ExportedCib {
         return settings;
     }
 
+    /// Returns the values of a primitive that no rule limits, with those of its template, group, clone or bundle.
+    Map<String, String> inheritedValues(String id) {
+        Element primitive = byId.get("primitive " + id);
+        List<Element> owners = new ArrayList<>(List.of(primitive));
+        Optional.ofNullable(byId.get("template " + primitive.getAttribute("template"))).ifPresent(owners::add);
+        for (Node parent = primitive.getParentNode(); !parent.getNodeName().equals("resources"); parent = parent.getParentNode()) {
+            owners.add((Element) parent);
+        }
+        Map<String, String> values = new TreeMap<>();
+        for (Element owner : owners) {
+            for (Element written : elements(owner.getChildNodes())) {
+                Element set = meant(written);
+                if (set.getTagName().endsWith("_attributes") && elements(set.getElementsByTagName("rule")).isEmpty()) {
+                    elements(set.getChildNodes()).stream().map(this::meant).filter(pair -> !OF_PARENTS.matcher(name(pair)).matches())
+                            .forEach(pair -> values.putIfAbsent(set.getTagName() + " " + name(pair), pair.getAttribute("value")));
+                }
+            }
+        }
+        return values;
+    }
+
+    private static String name(Element pair) {
+        return pair.getAttribute("name");
+    }
+
+    private Element meant(Element written) {
+        String target = written.getTagName() + " " + written.getAttribute("id-ref");
+        return written.hasAttribute("id-ref") ? byId.getOrDefault(target, written) : written;
+    }
+
     /// Returns the permissions on each object and constraint, and the fencing levels whose patterns select each node.
     List<Coverage> coverage() {
         List<Coverage> coverage = new ArrayList<>();
@@ -131,8 +164,7 @@ final class ExportedCib {
         StringBuilder content = new StringBuilder();
         for (Node child = parent.getFirstChild(); child != null; child = child.getNextSibling()) {
             if (child instanceof Element written) {
-                String target = written.getTagName() + " " + written.getAttribute("id-ref");
-                Element meant = written.hasAttribute("id-ref") ? byId.getOrDefault(target, written) : written;
+                Element meant = meant(written);
                 Map<String, String> attributes = attributes(meant);
                 attributes.remove("id");
                 if (written.hasAttribute("name")) {

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,39 +37,45 @@ import org.quorate.model.edit.Edit;
 /// A copy or a deletion keeps the bans and denials that protect a resource, and names the constraints that it loses.
 class ProtectionsTest {
 
-    private static final String CIB = """
-            <cib validate-with="pacemaker-3.9" epoch="1" num_updates="0" admin_epoch="0"><configuration>
-              <crm_config><cluster_property_set id="options">
-                <nvpair id="acl" name="enable-acl" value="true"/><nvpair id="fencing" name="stonith-enabled" value="false"/>
-              </cluster_property_set></crm_config>
-              <nodes><node id="1" uname="n1"/><node id="2" uname="n2"/><node id="3" uname="n3"/></nodes>
-              <resources>
-                <primitive id="db" class="ocf" provider="heartbeat" type="mysql">
-                  <instance_attributes id="login"><nvpair id="pw" name="test_passwd" value="Zq01"/></instance_attributes>
-                </primitive>
-                <primitive id="archive" class="ocf" provider="heartbeat" type="mysql"><instance_attributes id-ref="login"/></primitive>
-                <group id="shop"><primitive id="web" class="ocf" provider="heartbeat" type="Dummy"/></group>
-              </resources>
-              <constraints>
-                <rsc_location id="ban" rsc-pattern="%s" node="n2" score="-INFINITY"/>
-                <rsc_location id="home" rsc="web"><rule id="on-n3" score="50">
-                  <expression id="is-n3" attribute="#uname" operation="eq" value="n3"/>
-                </rule></rsc_location>
-                <rsc_order id="first-db"><resource_set id="all"><resource_ref id="db"/><resource_ref id="shop"/></resource_set></rsc_order>
-              </constraints>
-              <acls>
-                <acl_role id="viewer">
-                  <acl_permission id="hide" kind="deny" %s/><acl_permission id="see" kind="read" xpath="/cib"/>
-                </acl_role>
-                <acl_target id="rita"><role id="viewer"/></acl_target>
-              </acls>
-            </configuration><status/></cib>
-            """;
     private static final String BAN = "^(db|shop)$";
     private static final String DENIAL = "reference=\"login\"";
 
     @TempDir
     private Path folder;
+
+    private static String cib(String pattern, String denial) {
+        return """
+                <cib validate-with="pacemaker-3.9" epoch="1" num_updates="0" admin_epoch="0"><configuration>
+                  <crm_config><cluster_property_set id="options">
+                    <nvpair id="acl" name="enable-acl" value="true"/><nvpair id="fencing" name="stonith-enabled" value="false"/>
+                  </cluster_property_set></crm_config>
+                  <nodes><node id="1" uname="n1"/><node id="2" uname="n2"/><node id="3" uname="n3"/></nodes>
+                  <resources>
+                    <primitive id="db" class="ocf" provider="heartbeat" type="mysql">
+                      <instance_attributes id="login"><nvpair id="pw" name="test_passwd" value="Zq01"/></instance_attributes>
+                    </primitive>
+                    <primitive id="archive" class="ocf" provider="heartbeat" type="mysql"><instance_attributes id-ref="login"/></primitive>
+                    <group id="shop"><primitive id="web" class="ocf" provider="heartbeat" type="Dummy"/></group>
+                  </resources>
+                  <constraints>
+                    <rsc_location id="ban" rsc-pattern="%s" node="n2" score="-INFINITY"/>
+                    <rsc_location id="home" rsc="web"><rule id="on-n3" score="50">
+                      <expression id="is-n3" attribute="#uname" operation="eq" value="n3"/>
+                    </rule></rsc_location>
+                    <rsc_order id="first-db">
+                      <resource_set id="all"><resource_ref id="db"/><resource_ref id="shop"/></resource_set>
+                    </rsc_order>
+                  </constraints>
+                  <acls>
+                    <acl_role id="viewer">
+                      <acl_permission id="hide" kind="deny" %s/><acl_permission id="see" kind="read" xpath="/cib"/>
+                    </acl_role>
+                    <acl_target id="rita"><role id="viewer"/></acl_target>
+                  </acls>
+                </configuration><status/></cib>
+                """
+                .formatted(pattern, denial);
+    }
 
     @ParameterizedTest
     @ValueSource(strings = {DENIAL, "reference=\"pw\"", "reference=\"db\"", "xpath=\"//nvpair[@id='pw']\""})
@@ -125,6 +132,27 @@ class ProtectionsTest {
     }
 
     @Test
+    void theMembersOfADeletedGroupStayDisabled() throws UnusableFileException {
+        String disabled = """
+                <group id="shop"><meta_attributes id="off"><nvpair id="role" name="target-role" value="Stopped"/></meta_attributes>""";
+        Design design = imported(cib(BAN, DENIAL).replace("<group id=\"shop\">", disabled));
+
+        Set<String> actions = ExportedCib.of(folder, deletion(design, "shop").apply(design)).actions();
+
+        assertThat(actions).anyMatch(action -> action.startsWith("db_start")).noneMatch(action -> action.startsWith("web_start"));
+    }
+
+    @Test
+    void theCopyOfABundleGetsAFreePort() throws UnusableFileException {
+        String bundle = """
+                <bundle id="box"><podman image="box"/><network control-port="3131"/></bundle></resources>""";
+        Design design = imported(cib(BAN, DENIAL).replace("</resources>", bundle));
+
+        assertThat(ExportedCib.of(folder, copy(design, "box").apply(design)).text())
+                .containsOnlyOnce("control-port=\"3131\"").containsOnlyOnce("control-port=\"3132\"");
+    }
+
+    @Test
     void aRemovedPermissionIsOneDifference() throws UnusableFileException {
         Design design = imported(BAN, DENIAL);
 
@@ -145,7 +173,11 @@ class ProtectionsTest {
     }
 
     private static Design imported(String pattern, String denial) throws UnusableFileException {
-        return Importer.read(List.of(new NamedText("cib.xml", CIB.formatted(pattern, denial))), false).design();
+        return imported(cib(pattern, denial));
+    }
+
+    private static Design imported(String cib) throws UnusableFileException {
+        return Importer.read(List.of(new NamedText("cib.xml", cib)), false).design();
     }
 
     private static List<ElementId> ids(Design design, String name) {

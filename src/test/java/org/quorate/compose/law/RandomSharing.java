@@ -65,7 +65,10 @@ final class RandomSharing {
             String kind = random.nextInt(3) == 0 ? "template=\"base\"" : agent;
             String body = parameters() + (random.nextBoolean() ? parameters() : "") + (random.nextInt(4) > 0 ? operations() : "");
             String primitive = "<primitive id=\"%s\" %s>%s</primitive>%n".formatted(name, kind, body);
-            xml.append(name.equals("queue") ? "<group id=\"jobs\">" + primitive + "</group>" : primitive);
+            xml.append(name.equals("queue") ? """
+                    <group id="jobs">
+                      <meta_attributes id="jobs-meta"><nvpair id="jobs-timeout" name="failure-timeout" value="70"/></meta_attributes>%s
+                    </group>""".formatted(primitive) : primitive);
         }
         return xml.toString();
     }
