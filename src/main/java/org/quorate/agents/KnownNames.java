@@ -22,7 +22,7 @@ final class KnownNames {
         this.topology = topology;
     }
 
-    /// Whether the cluster, an object or a guest node has this name.
+    /// Whether the cluster, an object or a guest node has this name, or a rule asks for it.
     boolean isName(String text) {
         collectOnce();
         return names.contains(text);
@@ -51,7 +51,10 @@ final class KnownNames {
     private void collect(Record part) {
         switch (part) {
             case CibRule rule -> rule.scoreAttribute().ifPresent(usedAttributes::add);
-            case CibRule.NodeExpression expression -> usedAttributes.add(expression.attribute());
+            case CibRule.NodeExpression expression -> {
+                usedAttributes.add(expression.attribute());
+                expression.value().ifPresent(names::add);
+            }
             case FencingLevel.AttributeTarget target -> usedAttributes.add(target.attribute());
             case ColocationConstraint colocation -> colocation.nodeAttribute().ifPresent(usedAttributes::add);
             case Nv pair when pair.name().equals("remote-node") -> pair.text().ifPresent(names::add);

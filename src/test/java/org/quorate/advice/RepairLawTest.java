@@ -3,7 +3,6 @@ package org.quorate.advice;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
@@ -16,6 +15,7 @@ import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
 import org.quorate.rules.slips.RelevantSlips;
 import org.quorate.rules.slips.Slip;
+import org.quorate.simulate.schedule.KnownDifferences;
 
 /// If a slip in a sound design changes a setting but no hardware, the plan buys nothing.
 class RepairLawTest {
@@ -29,6 +29,13 @@ class RepairLawTest {
     @Test
     void holdsForMoreSlips() throws IOException, UnusableFileException {
         verify(slips().sample(2, ProofSize.CURRENT.of(1000)));
+    }
+
+    /// With these remote nodes running, the loss of the one SBD disk leaves them unfenced. That is no reason to buy more disks.
+    @Test
+    void holdsIfTheSlipStopsRemoteNodes() throws IOException, UnusableFileException {
+        verify(slips().all().stream().filter(slip -> slip.design().name().equals("sbd-disk"))
+                .filter(slip -> slip.field().key().equals("properties.symmetric-cluster")).toList());
     }
 
     @Test
@@ -53,20 +60,17 @@ class RepairLawTest {
         return facts != null && facts.topology().quorumDevice().flatMap(Endpoints.of(facts)::place).flatMap(facts.nodes()::on).isPresent();
     }
 
-    private static void verify(List<Slip> slips) {
-        List<String> needless = new ArrayList<>();
+    private static void verify(List<Slip> slips) throws IOException {
+        KnownDifferences needless = new KnownDifferences("advice/needless-purchases");
         int plans = 0;
         for (Slip slip : slips) {
             Plan plan = read(slip).map(Advise::goals).orElse(Plan.EMPTY);
             List<String> purchases = plan.advice().stream().flatMap(step -> step.price().purchases().stream()).toList();
             plans += plan.proposals().isEmpty() ? 0 : 1;
-            if (!purchases.isEmpty()) {
-                needless.add(slip + ": " + purchases);
-            }
+            needless.add(slip.toString().replace(' ', '/'), "buys", purchases);
         }
-        System.out.printf("%d slips, %d plans, %d with purchases%n", slips.size(), plans, needless.size());
         assertThat(plans).isPositive();
-        assertThat(needless).isEmpty();
+        needless.verify();
     }
 
     /// Returns empty if the file is refused.

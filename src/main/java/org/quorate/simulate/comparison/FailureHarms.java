@@ -19,6 +19,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.hardware.Part;
 import org.quorate.analysis.work.LongWork;
 import org.quorate.model.ElementId;
+import org.quorate.model.Resource;
 import org.quorate.model.Term;
 import org.quorate.model.Topology;
 import org.quorate.simulate.schedule.Assignment;
@@ -91,6 +92,11 @@ public final class FailureHarms {
     /// Whether a service runs on one of these nodes while all is well.
     boolean runsOn(String service, Set<String> names) {
         return !Collections.disjoint(places.getOrDefault(service, Set.of()), names);
+    }
+
+    /// Whether an outermost resource runs while all is well.
+    boolean runs(Resource resource) {
+        return places.containsKey(resource.name());
     }
 
     public boolean has(String name) {

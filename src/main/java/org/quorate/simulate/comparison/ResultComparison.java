@@ -2,6 +2,7 @@ package org.quorate.simulate.comparison;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -74,6 +75,17 @@ public final class ResultComparison {
             }
         });
         return changes;
+    }
+
+    /// Whether a single failure ends worse for what runs in the earlier design. Like a stopped service, a remote or guest node that
+    /// cannot start there has nothing to lose.
+    public boolean harmsWhatRan(HarmChange change) {
+        Set<String> stopped = new HashSet<>();
+        for (String name : change.own().unfenced()) {
+            earlier.nodes().find(name).flatMap(node -> earlier.topology().find(node.element(), Resource.class))
+                    .filter(provider -> !before().runs(earlier.resources().outermost(provider))).ifPresent(_ -> stopped.add(name));
+        }
+        return change.isWorse() && change.own().withoutNodes(stopped).isWorseThan(change.old().among(services()));
     }
 
     /// Returns those that only the later design has. They add nothing to a recovery that is already blocked.

@@ -90,7 +90,7 @@ final class WorseResultPrices {
             return List.of(new Price(Kind.ERROR, "Conflicting resources could run on one node after a failover."));
         }
         List<Map.Entry<String, HarmChange>> worse = results.singles(_ -> true).entrySet().stream()
-                .filter(single -> single.getValue().isWorse())
+                .filter(single -> results.harmsWhatRan(single.getValue()))
                 .sorted(Comparator.comparing(single -> !single.getValue().added().twoWriters())).toList();
         ResultComparison sinceStart = new ResultComparison(start.facts(), after.facts());
         for (Map.Entry<String, HarmChange> single : worse) {
