@@ -21,6 +21,7 @@ public final class Unwrapping {
             Set.of("promotable", "promoted-max", "promoted-node-max", "master-max", "master-node-max");
     private static final Set<String> OTHER_OPTIONS =
             Set.of("clone-max", "clone-min", "clone-node-max", "globally-unique", "interleave", "notify", "ordered", "collocated");
+    private static final String TARGET_ROLE = "target-role";
 
     private Unwrapping() {
     }
@@ -58,8 +59,10 @@ public final class Unwrapping {
 
     /// Returns the meta attributes of a parent that count for its child, without those that describe the parent itself.
     public static List<NvSet> inheritedMeta(Resource child, Resource parent) {
-        return without(parent.metaAttributes(),
-                name -> PROMOTION_OPTIONS.contains(name) || OTHER_OPTIONS.contains(name) || overrides(child.metaAttributes(), name));
+        // Pacemaker refuses the other roles outside a promotable clone.
+        boolean hasPlainRole = NvSet.text(parent.metaAttributes(), TARGET_ROLE).orElse("").matches("(?i)|started|stopped");
+        return without(parent.metaAttributes(), name -> PROMOTION_OPTIONS.contains(name) || OTHER_OPTIONS.contains(name)
+                || (name.equals(TARGET_ROLE) && !hasPlainRole) || overrides(child.metaAttributes(), name));
     }
 
     public static List<NvSet> inheritedParameters(Resource child, Resource parent) {

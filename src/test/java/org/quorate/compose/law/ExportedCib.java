@@ -121,6 +121,7 @@ final class ExportedCib {
                 }
             }
         }
+        values.entrySet().removeIf(value -> value.toString().matches("(?i).* target-role=(master|slave|(un)?promoted)"));
         return values;
     }
 

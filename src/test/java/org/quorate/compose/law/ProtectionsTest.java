@@ -143,6 +143,17 @@ class ProtectionsTest {
     }
 
     @Test
+    void theChildOfADeletedCloneGetsNoRoleOfAClone() throws UnusableFileException {
+        String clone = """
+                <clone id="pair"><primitive id="state" class="ocf" provider="pacemaker" type="Stateful"/><meta_attributes id="roles">
+                  <nvpair id="promotes" name="promotable" value="true"/><nvpair id="role" name="target-role" value="Unpromoted"/>
+                </meta_attributes></clone></resources>""";
+        Design design = imported(cib(BAN, DENIAL).replace("</resources>", clone));
+
+        assertThat(ExportedCib.of(folder, deletion(design, "pair").apply(design)).objection()).isEmpty();
+    }
+
+    @Test
     void theCopyOfABundleGetsAFreePort() throws UnusableFileException {
         String bundle = """
                 <bundle id="box"><podman image="box"/><network control-port="3131"/></bundle></resources>""";
