@@ -7,6 +7,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import javafx.scene.control.Label;
+import javafx.scene.layout.Pane;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.quorate.FixedDesigns;
@@ -25,6 +27,12 @@ import org.quorate.model.edit.Changes;
 /// Deleting what is selected.
 @ExtendWith(WindowExtension.class)
 class DeletingTest {
+
+    /// A note of the test before stays for five seconds.
+    @BeforeEach
+    void removeNotes(TestWindow window) {
+        Frames.after(() -> window.lookup(".notes").queryAs(Pane.class).getChildren().clear());
+    }
 
     @Test
     void itAsksOnlyAboutMuchAndUndoBringsAllBack(TestWindow window) throws Exception {
