@@ -12,6 +12,6 @@ public final class DesignOrigin {
     /// Whether the configuration was read from the files or the output of a cluster.
     public static boolean isImported(Topology topology) {
         Cluster cluster = topology.cluster();
-        return cluster.importedCib() || cluster.corosync().imported() || !cluster.unknown().isEmpty();
+        return cluster.hasCib() || cluster.corosync().imported() || !cluster.unknown().isEmpty();
     }
 }

@@ -47,6 +47,11 @@ public record Cluster(String name, Corosync corosync, Optional<Sbd> sbd, List<Nv
                 unknown, isImported);
     }
 
+    /// Whether its CIB exists already. Only a running Pacemaker writes `dc-version`.
+    public boolean hasCib() {
+        return importedCib || property("dc-version").isPresent();
+    }
+
     /// The value of a property, under any of its names.
     public Optional<String> property(String name) {
         return NvSet.text(properties, spelling(name));

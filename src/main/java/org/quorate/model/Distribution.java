@@ -121,7 +121,7 @@ public record Distribution(String id, String title, String pacemaker, String cor
     /// Adds the stickiness that the distribution writes into a new CIB. An imported CIB that lacks it really has none.
     public static Topology withInitialDefaults(Topology topology) {
         Cluster cluster = topology.cluster();
-        if (cluster.importedCib() || NvSet.names(cluster.resourceDefaults(), STICKINESS)) {
+        if (cluster.hasCib() || NvSet.names(cluster.resourceDefaults(), STICKINESS)) {
             return topology;
         }
         return commonDefault(topology, STICKINESS)

@@ -144,11 +144,11 @@ class TemplatesAndOriginTest {
     }
 
     @Test
-    void aVersionPropertyDoesNotMakeAPlanAnImport() throws UnusableFileException {
-        Design plan = design("quorate: 9\ncluster:\n  nodes: [{node: a, platform: rhel-9}]\n  properties: {dc-version: 2.1.7}\n");
+    void aDesignWithTheVersionOfItsDcGetsNoDefaultsOfANewCluster() throws UnusableFileException {
+        Design running = design("quorate: 8\ncluster:\n  nodes: [{node: a, platform: rhel-9}]\n  properties: {dc-version: 2.1.7}\n");
 
-        assertThat(DesignOrigin.isImported(plan.topology())).isFalse();
-        assertThat(NvSet.text(Facts.of(plan.topology()).topology().cluster().resourceDefaults(), "resource-stickiness")).contains("1");
+        assertThat(DesignOrigin.isImported(running.topology())).isTrue();
+        assertThat(NvSet.text(Facts.of(running.topology()).topology().cluster().resourceDefaults(), "resource-stickiness")).isEmpty();
     }
 
     private static List<String> results(Design design) {
