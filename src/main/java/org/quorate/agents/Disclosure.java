@@ -3,6 +3,7 @@ package org.quorate.agents;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.quorate.agents.OptionList.Option;
@@ -18,6 +19,9 @@ public final class Disclosure {
 
     /// `name=value` in a line of any configuration, also as the attributes of an nvpair. Group 2 is the value.
     private static final Pattern PAIR = Pattern.compile("(?<![\\w-])([\\w-]++)(?:\" value)?=(?=(\"[^\"]*+|'[^']*+|\\S*+))");
+
+    /// The first word of a line, if it mixes letters and digits. No keyword does that.
+    private static final Pattern MIXED_START = Pattern.compile("(?=\\S*\\p{L})(?=\\S*\\d)[^\\s=<]++(?=\\s|$)");
 
     private final AgentDescriptions descriptions;
     private final KnownNames names;
@@ -59,6 +63,12 @@ public final class Disclosure {
     public boolean hasHarmlessName(StoredValue value) {
         boolean isKnown = isDeclared(value) || HarmlessWords.NAME.has(value.name());
         return isKnown && !HarmlessWords.OPTIONS.has(value.name()) && !SecretParameters.isSecret(value.name());
+    }
+
+    /// Like [#upToWithheld], for a line that can begin with the end of the line before it, and so with a password.
+    public static String ofUnparsedLine(String line) {
+        Matcher start = MIXED_START.matcher(line);
+        return start.lookingAt() && !new HarmlessForms(_ -> false).clear(start.group()) ? "(withheld)" : upToWithheld(line);
     }
 
     /// Returns a line that belongs to no known object as far as it can be shown: up to its first value that is not known to be harmless.

@@ -241,8 +241,8 @@ public final class Checker {
         List<CheckResult> all = new ArrayList<>(List.of(UncoveredFailures.markedBeyondGoals(result, described(design, facts), matrix)));
         for (Rule rule : rules.checks()) {
             if (rule instanceof GoalRule goals) {
-                List<GoalRule.Miss> misses = goals.misses(described(design, facts), matrix, result.findings(), rules);
-                all.add(result(rule, misses, goals.unknown(matrix), design.settings()));
+                all.add(WithheldQuotes.maskedIn(described(design, facts), each -> result(rule,
+                        goals.misses(each, matrix, result.findings(), rules), goals.unknown(matrix), design.settings())));
             }
         }
         return together(all);

@@ -22,7 +22,7 @@ final class WithheldQuotes {
     /// the design without these values.
     static CheckResult maskedIn(Facts facts, Function<Facts, CheckResult> rule) {
         CheckResult result = rule.apply(facts);
-        if (result.findings().isEmpty() && result.muted().isEmpty()) {
+        if (result.findings().isEmpty() && result.muted().isEmpty() && result.unjudged().isEmpty()) {
             return result;
         }
         MaskedDesign masked = MaskedDesign.of(facts);
@@ -49,6 +49,8 @@ final class WithheldQuotes {
         List<Finding> findings = result.findings().stream().map(finding -> finding.reworded(change)).toList();
         List<CheckResult.Muted> muted = result.muted().stream()
                 .map(each -> new CheckResult.Muted(each.finding().reworded(change), each.reason(), each.waiver())).toList();
-        return new CheckResult(findings, muted, result.unjudged());
+        List<CheckResult.Unjudged> skipped = result.unjudged().stream()
+                .map(each -> new CheckResult.Unjudged(each.rule(), change.apply(each.reason()), each.missing())).toList();
+        return new CheckResult(findings, muted, skipped);
     }
 }

@@ -79,9 +79,11 @@ class DisclosureTest {
             <nvpair name="dsn" value="Hunter2"               | <nvpair name="dsn" value=(withheld)
             login --level 3 --licence Hunter2                | login --level 3 --licence (withheld)
             primitve a op monitor interval=10s               | primitve a op monitor interval=10s
+            Hunter2! op monitor interval=10s                 | (withheld)
+            10.0.0.1/24 op monitor                           | 10.0.0.1/24 op monitor
             """)
     void cutsALineAtItsFirstUnknownValue(String line, String expected) {
-        assertThat(Disclosure.upToWithheld(line)).isEqualTo(expected);
+        assertThat(Disclosure.ofUnparsedLine(line)).isEqualTo(expected);
     }
 
     @Test

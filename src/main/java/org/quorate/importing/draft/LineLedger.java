@@ -99,7 +99,7 @@ public final class LineLedger {
 
     /// Rejects lines with a message that quotes their text, up to the first secret.
     public void notUnderstood(int first, int last, String text, Set<ClusterPart> parts) {
-        String shown = Disclosure.upToWithheld(text.strip());
+        String shown = Disclosure.ofUnparsedLine(text.strip());
         rejected(first, last, "Cannot parse this text: %s.".formatted(
                 shown.length() > MAX_QUOTED_LENGTH ? shown.substring(0, MAX_QUOTED_LENGTH - 3) + "..." : shown), parts);
     }

@@ -3,6 +3,7 @@ package org.quorate.simulate.trial;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.quorate.agents.StoredValue.Part;
@@ -17,11 +18,15 @@ public final class MaskedDesign {
     /// A rule may quote one item of a list. A shorter item says too little.
     private static final int SHORTEST_ITEM = 4;
 
+    /// A rule may change the case of what it quotes.
     private record Quote(String text, String mask) {
 
+        Quote {
+            text = text.toLowerCase(Locale.ROOT);
+        }
+
         String maskedIn(String sentence) {
-            return !sentence.contains(text) ? sentence
-                    : sentence.replaceAll("(?<![\\p{L}\\d])" + Pattern.quote(text) + "(?![\\p{L}\\d])", mask);
+            return sentence.replaceAll("(?iu)(?<![\\p{L}\\d])" + Pattern.quote(text) + "(?![\\p{L}\\d])", mask);
         }
     }
 
@@ -54,8 +59,9 @@ public final class MaskedDesign {
     /// Returns a sentence with the same masks.
     public String shown(String sentence) {
         String shown = sentence;
+        String lowerCase = sentence.toLowerCase(Locale.ROOT);
         for (Quote quote : quotes) {
-            shown = quote.maskedIn(shown);
+            shown = lowerCase.contains(quote.text()) ? quote.maskedIn(shown) : shown;
         }
         return shown;
     }
