@@ -216,7 +216,7 @@ public final class NewSubnet {
             moving.forEach((address, owner) -> assumed
                     .add(new Assumed("new addresses in " + network.name(), owner + " " + move.moved(address).orElseThrow())));
         }
-        undecided.forEach(address -> assumed.add(new Assumed("to stay in the other network with this subnet", address.toString())));
+        undecided.forEach(address -> assumed.add(Assumed.notice("Left in the other network with this subnet", address.toString())));
         return assumed;
     }
 }

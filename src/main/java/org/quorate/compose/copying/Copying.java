@@ -142,7 +142,7 @@ public final class Copying {
         String label = verb + (roots.size() == 1 ? fitting.topology().find(roots.getFirst()).orElseThrow().name() : Count.of(roots.size(), "object"));
         Edit edit = Edit.put(label, copies).then(overriding(label, written.heirs()))
                 .then(overriding(label, watching(design, copies, names)))
-                .then(Edit.of(label, each -> each.withDiagram(each.diagram().with(spots))));
+                .then(Edit.of(label, each -> each.withDiagram(each.diagram().with(spots)))).assuming(written.assumed());
         return Optional.of(new Offer(label, OuterConstraints.added(edit, design, ids), roots.stream().map(ids::get).toList()));
     }
 

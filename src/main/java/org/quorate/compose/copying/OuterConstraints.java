@@ -31,8 +31,8 @@ final class OuterConstraints {
         if (outer.isEmpty() || before.topology().all(Resource.class).noneMatch(each -> copies.containsKey(each.id()))) {
             return paste;
         }
-        Design pasted = paste.apply(before);
-        Facts facts = Facts.of(pasted.topology());
+        Edit pasted = paste.precomputed(before);
+        Facts facts = Facts.of(pasted.apply(before).topology());
         List<Constraint> extended = new ArrayList<>();
         List<Assumed> assumed = new ArrayList<>();
         for (Constraint stored : outer) {
@@ -40,13 +40,13 @@ final class OuterConstraints {
             Constraint wider = withCopies(resolved, facts, copies);
             if (!wider.equals(resolved) && stored instanceof LocationConstraint own && wider instanceof LocationConstraint location) {
                 extended.add(own.withSubject(location.subject()));
-                assumed.add(new Assumed("to treat the copy like its original", "the pattern of " + stored.name()));
+                assumed.add(Assumed.notice("Extended to the copy", stored.name()));
             }
             if (missesCopy(wider, facts, copies)) {
-                assumed.add(new Assumed("not to apply to the copy", stored.name()));
+                assumed.add(Assumed.notice("Not applied to the copy", stored.name()));
             }
         }
-        return paste.then(Edit.put(paste.label(), extended).assuming(assumed));
+        return pasted.then(Edit.put(paste.label(), extended).assuming(assumed));
     }
 
     /// An added name has no submatches, so a pattern whose rules read them stays as it is.

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.quorate.agents.AgentBehaviour;
 import org.quorate.agents.AgentDescriptions;
 import org.quorate.agents.AgentTrait;
@@ -38,6 +39,7 @@ import org.quorate.model.Resolution;
 import org.quorate.model.Topology;
 import org.quorate.model.Value;
 import org.quorate.model.VirtualMachine;
+import org.quorate.model.edit.Assumed;
 
 /// Writes elements anew under other ids. What must not occur twice in a design gets the next value (addresses, node ids) or
 /// is left to be made (ids of the CIB's inner objects, outlets, devices, disks and mount points). What is free in the design stays.
@@ -45,6 +47,7 @@ final class Transcript {
 
     private static final Pattern DOMAIN_FILE = Pattern.compile("[^/]+(?=\\.xml$)");
     private static final String CONTROL_PORT = "control-port";
+    private static final int LAST_PORT = 65_535;
 
     private final Topology into;
     private final Topology copies;
@@ -52,7 +55,9 @@ final class Transcript {
     private final Map<ElementId, ElementId> ids;
     private final Map<String, String> names;
     private final Fresh fresh;
-    private final Set<String> controlPorts = new HashSet<>();
+    /// The ports that bundles open on their hosts.
+    private final Set<String> hostPorts = new HashSet<>();
+    private final List<Assumed> assumed = new ArrayList<>();
     private final Map<String, Optional<String>> addresses = new HashMap<>();
 
     /// @param copies the elements to write
@@ -61,15 +66,17 @@ final class Transcript {
         this.into = new Resolution(into).topology();
         this.copies = copies;
         this.taken = Addresses.used(this.into);
-        into.all(Bundle.class).flatMap(bundle -> bundle.network().stream())
-                .forEach(network -> Optional.ofNullable(network.options().get(CONTROL_PORT)).ifPresent(controlPorts::add));
+        for (Bundle.ContainerNetwork network : into.all(Bundle.class).flatMap(bundle -> bundle.network().stream()).toList()) {
+            Optional.ofNullable(network.options().get(CONTROL_PORT)).ifPresent(hostPorts::add);
+            network.ports().forEach(mapping -> mapping.port().or(mapping::range).ifPresent(hostPorts::add));
+        }
         this.names = names;
         this.ids = ids;
         this.fresh = fresh;
     }
 
     /// @param heirs the copies that use a template, as they must resolve. A template can hold an address or another unique value.
-    record Result(List<Element> copies, List<Primitive> heirs) {
+    record Result(List<Element> copies, List<Primitive> heirs, List<Assumed> assumed) {
     }
 
     Result write() {
@@ -84,7 +91,7 @@ final class Transcript {
                 all.add(renumbered(copy));
             }
         }
-        return new Result(all, heirs);
+        return new Result(all, heirs, assumed);
     }
 
     /// a value with all ids in it replaced, whatever record it is part of
@@ -93,7 +100,7 @@ final class Transcript {
             case ElementId id -> ids.getOrDefault(id, id);
             case Optional<?> optional -> optional.map(this::written);
             case List<?> list -> list.stream().map(this::written).toList();
-            case Bundle.ContainerNetwork network -> components(network.withOptions(moved(network.options())));
+            case Bundle.ContainerNetwork network -> moved(network);
             case PowerSupply supply when !keepsOutlet(supply) -> components(new PowerSupply(supply.source(), Optional.empty()));
             case Pdu pdu -> components(Components.with(Components.with(pdu, "address", ifFree(pdu.address())), "port", pdu.port().map(this::ifFree)));
             case Port port -> components(new Port(port.network(), port.through(), next(port.address())));
@@ -110,22 +117,46 @@ final class Transcript {
     }
 
     /// the replicas of a copied bundle get the next addresses, or else the next port of their hosts
-    private Map<String, String> moved(Map<String, String> network) {
-        Map<String, String> moved = new LinkedHashMap<>(network);
-        Optional.ofNullable(network.get("ip-range-start")).ifPresent(first -> next(Optional.of(first))
-                .ifPresentOrElse(address -> moved.put("ip-range-start", address), () -> moved.remove("ip-range-start")));
-        if (!moved.containsKey("ip-range-start")) {
-            moved.computeIfPresent(CONTROL_PORT, (_, port) -> port.matches("\\d{1,5}") ? freePort(Integer.parseInt(port)) : port);
+    private Bundle.ContainerNetwork moved(Bundle.ContainerNetwork network) {
+        Map<String, String> options = new LinkedHashMap<>(network.options());
+        options.computeIfPresent("ip-range-start", (_, first) -> announced(Optional.of(first)).orElse(null));
+        if (options.containsKey("ip-range-start")) {
+            return network.withOptions(options);
         }
-        return moved;
+        options.computeIfPresent(CONTROL_PORT, (_, port) -> freePort(port));
+        List<Bundle.PortMapping> ports = new ArrayList<>();
+        for (Bundle.PortMapping mapping : network.ports()) {
+            Optional<String> port = mapping.port().map(this::freePort);
+            if (mapping.range().filter(hostPorts::contains).isPresent()) {
+                // A range has the same numbers inside the container, so it cannot be moved.
+                assumed.add(Assumed.notice("Ports not copied, because they are in use", mapping.range().get()));
+            } else {
+                ports.add(port.equals(mapping.port()) ? mapping
+                        : new Bundle.PortMapping(mapping.id(), port, mapping.internalPort().or(mapping::port), mapping.range()));
+            }
+        }
+        return new Bundle.ContainerNetwork(network.id(), options, ports);
     }
 
-    private String freePort(int first) {
-        int port = first;
-        while (!controlPorts.add(Integer.toString(port))) {
-            port++;
+    private String freePort(String wanted) {
+        if (!wanted.matches("\\d{1,5}") || hostPorts.add(wanted)) {
+            return wanted;
         }
-        return Integer.toString(port);
+        int first = Integer.parseInt(wanted);
+        String free = IntStream.range(first, first + LAST_PORT).mapToObj(port -> Integer.toString(port % LAST_PORT + 1))
+                .filter(port -> !hostPorts.contains(port)).findFirst().orElse(wanted);
+        hostPorts.add(free);
+        assumed.add(new Assumed("host port", "%s instead of %s".formatted(free, wanted)));
+        return free;
+    }
+
+    /// Clients use the address of a resource, so the user has to hear of a new one.
+    private Optional<String> announced(Optional<String> address) {
+        Optional<String> next = next(address);
+        if (next.isPresent() && !next.equals(address)) {
+            assumed.add(new Assumed("address", "%s instead of %s".formatted(next.get(), address.orElseThrow())));
+        }
+        return next;
     }
 
     private Record components(Record record) {
@@ -170,7 +201,7 @@ final class Transcript {
         Primitive result = primitive;
         for (String parameter : Addresses.ADDRESS_PARAMETERS) {
             Optional<String> old = primitive.parameter(parameter);
-            Optional<Value> address = (into.isFenceDevice(primitive) ? ifFree(old) : next(old)).map(Value::of);
+            Optional<Value> address = (into.isFenceDevice(primitive) ? ifFree(old) : announced(old)).map(Value::of);
             if (primitive.parameter(parameter).isPresent()) {
                 result = result.withInstanceAttributes(NvSet.with(result.instanceAttributes(), parameter, address));
             }

@@ -67,7 +67,7 @@ final class Effects {
         add(names(changed(LocationConstraint.class, (old, now) -> !old.rules().equals(now.rules()))), "has an adapted rule",
                 "have adapted rules");
         addDeleted();
-        addSubjects();
+        addChangedSubjects();
         addStaleRules();
         add(names(changed(AclRole.class, (old, now) -> !old.permissions().equals(now.permissions()))), "has adapted permissions",
                 "have adapted permissions");
@@ -174,7 +174,7 @@ final class Effects {
     }
 
     /// A member of a deleted group loses the group's place in sets, tags and patterns, and a pattern then matches its own name.
-    private void addSubjects() {
+    private void addChangedSubjects() {
         for (Constraint now : after.facts().topology().all(Constraint.class).toList()) {
             Constraint old = before.facts().topology().find(now.id(), Constraint.class).orElse(null);
             if (old != null) {

@@ -74,7 +74,7 @@ public record NameChanges(Facts before, Facts after, List<Renamed> nodes) {
                 for (Nv pair : parameters(resource)) {
                     if (pair.text().filter(word.asPredicate()).isPresent() && isLeftUnknown(resource, pair)) {
                         String text = "%s of %s still contains %s".formatted(pair.name(), resource.name(), node.old());
-                        kept.add(new Assumed("parameter", text));
+                        kept.add(Assumed.notice("Not renamed", text));
                     }
                 }
             }

@@ -1,22 +1,33 @@
 package org.quorate.model.edit;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import org.quorate.text.Groups;
 import org.quorate.text.Names;
 
 /// A value that an edit fills in without knowing it, and that the user has to hear of.
 ///
-/// @param what    a noun: `BMC address`
-/// @param objects the names of the objects without which the value means nothing
-public record Assumed(String what, String value, List<String> objects) {
+/// @param what     a noun: `BMC address`
+/// @param objects  the names of the objects without which the value means nothing
+/// @param isNotice whether the edit has chosen to do or omit something, and not a value
+public record Assumed(String what, String value, List<String> objects, boolean isNotice) {
 
     public static final String OUTLET = "outlet";
     public static final String QUORUM_HOST = "qnetd host";
     public static final String SBD_DISK = "SBD disk";
 
+    public Assumed(String what, String value, List<String> objects) {
+        this(what, value, objects, false);
+    }
+
     public Assumed(String what, String value) {
         this(what, value, List.of());
+    }
+
+    /// @param heading begins the sentence: `Not applied to the copy`
+    public static Assumed notice(String heading, String value) {
+        return new Assumed(heading, value, List.of(), true);
     }
 
     public static Assumed quorumHost(String name) {
@@ -34,13 +45,12 @@ public record Assumed(String what, String value, List<String> objects) {
     }
 
     private static Optional<String> said(List<Assumed> all, int most) {
-        return all.isEmpty() ? Optional.empty()
-                : Optional.of(all.stream().map(Assumed::what).distinct().map(what -> said(what, all, most)).collect(Collectors.joining(
-                        " ")));
-    }
-
-    private static String said(String what, List<Assumed> all, int most) {
-        return "Assumed %s: %s.".formatted(what,
-                Names.listed(all.stream().filter(each -> each.what.equals(what)).map(Assumed::value).distinct().toList(), most));
+        List<String> sentences = new ArrayList<>();
+        for (List<Assumed> alike : Groups.of(all, Assumed::what)) {
+            Assumed first = alike.getFirst();
+            String values = Names.listed(alike.stream().map(Assumed::value).distinct().toList(), most);
+            sentences.add("%s%s: %s.".formatted(first.isNotice ? "" : "Assumed ", first.what, values));
+        }
+        return sentences.isEmpty() ? Optional.empty() : Optional.of(String.join(" ", sentences));
     }
 }

@@ -88,8 +88,30 @@ class ProtectionsTest {
 
             assertThat(ExportedCib.of(folder, whole.apply(design)).text()).contains("test_passwd\" value");
             assertThat(readByRita(whole.apply(design))).as(edit.label()).contains("archive").doesNotContain("test_passwd\" value");
-            assertThat(Assumed.inFull(whole.assumed()).orElseThrow()).contains("Assumed hidden from ACL role viewer: test_passwd of ");
+            assertThat(Assumed.inFull(whole.assumed()).orElseThrow()).contains("Hidden from ACL role viewer: test_passwd of ");
         }
+    }
+
+    /// Java refuses an XPath with so many groups, but Pacemaker does not.
+    @Test
+    void aDenialThatCannotBeEvaluatedAlsoHidesTheCopy() throws IOException, UnusableFileException {
+        Design design = imported(BAN, "xpath=\"//nvpair[((((((((((((@id='pw'))))))))))))]\"");
+
+        Design after = Consequences.PLAIN.completed(copy(design, "db"), design).apply(design);
+
+        assertThat(readByRita(after)).contains("db2").doesNotContain("test_passwd\" value");
+    }
+
+    @Test
+    void aDeniedValueInTheOptionsOfABundleStaysUnreadable() throws IOException, UnusableFileException {
+        String bundle = """
+                <bundle id="box"><podman image="box" options="-e API_PIN=Zq02"/></bundle></resources>""";
+        Design design = imported(cib(BAN, "reference=\"box\"").replace("</resources>", bundle));
+
+        Design after = Consequences.PLAIN.completed(copy(design, "box"), design).apply(design);
+
+        assertThat(ExportedCib.of(folder, after).text()).containsPattern("(?s)API_PIN.*API_PIN");
+        assertThat(readByRita(after)).contains("box2").doesNotContain("API_PIN");
     }
 
     @Test
@@ -118,7 +140,7 @@ class ProtectionsTest {
     @Test
     void aCopyNamesTheConstraintsThatItLacks() throws UnusableFileException {
         assertThat(Assumed.inFull(copy(imported(BAN, DENIAL), "db").assumed()))
-                .contains("Assumed to treat the copy like its original: the pattern of ban. Assumed not to apply to the copy: first-db.");
+                .contains("Extended to the copy: ban. Not applied to the copy: first-db.");
     }
 
     @Test
@@ -156,11 +178,28 @@ class ProtectionsTest {
     @Test
     void theCopyOfABundleGetsAFreePort() throws UnusableFileException {
         String bundle = """
-                <bundle id="box"><podman image="box"/><network control-port="3131"/></bundle></resources>""";
+                <bundle id="box"><podman image="box"/><network control-port="3131">
+                  <port-mapping id="http" port="8080"/><port-mapping id="data" range="9000-9010"/>
+                </network></bundle></resources>""";
         Design design = imported(cib(BAN, DENIAL).replace("</resources>", bundle));
 
-        assertThat(ExportedCib.of(folder, copy(design, "box").apply(design)).text())
-                .containsOnlyOnce("control-port=\"3131\"").containsOnlyOnce("control-port=\"3132\"");
+        Edit copy = copy(design, "box");
+
+        assertThat(ExportedCib.of(folder, copy.apply(design)).text())
+                .containsOnlyOnce("control-port=\"3131\"").containsOnlyOnce("control-port=\"3132\"")
+                .containsOnlyOnce("port=\"8081\" internal-port=\"8080\"").containsOnlyOnce("9000-9010");
+        assertThat(Assumed.inFull(copy.assumed()).orElseThrow()).contains("8081 instead of 8080", "in use: 9000-9010");
+    }
+
+    @Test
+    void aCopyNamesItsNewAddress() throws UnusableFileException {
+        String address = """
+                <primitive id="vip" class="ocf" provider="heartbeat" type="IPaddr2">
+                  <instance_attributes id="vip-a"><nvpair id="vip-ip" name="ip" value="10.0.0.50"/></instance_attributes>
+                </primitive></resources>""";
+        Design design = imported(cib(BAN, DENIAL).replace("</resources>", address));
+
+        assertThat(Assumed.inFull(copy(design, "vip").assumed())).contains("Assumed address: 10.0.0.51 instead of 10.0.0.50.");
     }
 
     @Test
