@@ -45,8 +45,9 @@ public final class ScriptedChange {
         this.status = status;
         this.described = described;
         endedBySteps = OperatorSettings.endedBySteps(kept, described.apply(before), after, status);
+        Design byPcs = SbdValues.withTieBreakerAfter(before, after);
         Design withState = after.withTopology(
-                RuntimeValues.withNamedStateOf(RuntimeValues.withUnchangedState(after.topology(), before.topology()), before.topology()));
+                RuntimeValues.withNamedStateOf(RuntimeValues.withUnchangedState(byPcs.topology(), before.topology()), before.topology()));
         deployed = InitialDefaults.afterChangeOf(before, OperatorSettings.keep(kept(), withState));
         changes = Differences.between(described.apply(before), described.apply(withState));
     }

@@ -56,21 +56,38 @@ public final class SbdValues {
     }
 
     /// Adds `auto_tie_breaker` to a design if the other one is a cluster in which pcs has set that option for diskless SBD.
+    /// pcs leaves the option in place when the number of nodes becomes odd.
     public static Design withTieBreakerOf(Design other, Design design) {
+        boolean isSetByPcs = isRunning(other.topology()) && reliesOnNodeVotes(other.topology())
+                && other.topology().cluster().corosync().isQuorumOptionOn(TIE_BREAKER);
+        return isSetByPcs && leavesTieBreakerToPcs(design.topology()) ? withTieBreaker(design) : design;
+    }
+
+    /// Adds `auto_tie_breaker` to the later design if the change makes pcs set that option.
+    public static Design withTieBreakerAfter(Design before, Design after) {
+        boolean isSetByPcs = !needsTieBreaker(before.topology()) && needsTieBreaker(after.topology());
+        return isSetByPcs ? withTieBreaker(after) : after;
+    }
+
+    /// Whether a design with diskless SBD accepts whatever pcs sets. One that was imported describes the whole corosync.conf.
+    public static boolean leavesTieBreakerToPcs(Topology topology) {
+        return reliesOnNodeVotes(topology) && !isRunning(topology) && !topology.cluster().corosync().quorum().containsKey(TIE_BREAKER);
+    }
+
+    private static Design withTieBreaker(Design design) {
         Topology topology = design.topology();
         Map<String, String> quorum = new LinkedHashMap<>(topology.cluster().corosync().quorum());
-        boolean isSetByPcs = isRunning(other.topology()) && needsTieBreaker(other.topology())
-                && other.topology().cluster().corosync().isQuorumOptionOn(TIE_BREAKER);
-        if (!isSetByPcs || isRunning(topology) || !needsTieBreaker(topology) || quorum.containsKey(TIE_BREAKER)) {
-            return design;
-        }
         quorum.put(TIE_BREAKER, "1");
+        quorum.remove("two_node");
         return design.withTopology(topology.withCluster(topology.cluster().withCorosync(topology.cluster().corosync().withQuorum(quorum))));
     }
 
     private static boolean needsTieBreaker(Topology topology) {
-        return topology.cluster().sbd().filter(sbd -> sbd.disks().isEmpty()).isPresent() && topology.quorumDevice().isEmpty()
-                && topology.all(ClusterNode.class).count() % 2 == 0;
+        return reliesOnNodeVotes(topology) && topology.all(ClusterNode.class).count() % 2 == 0;
+    }
+
+    private static boolean reliesOnNodeVotes(Topology topology) {
+        return topology.cluster().sbd().filter(sbd -> sbd.disks().isEmpty()).isPresent() && topology.quorumDevice().isEmpty();
     }
 
     /// Whether the topology was read from a cluster that runs sbd.

@@ -77,6 +77,9 @@ record SbdChange(Facts before, Facts after, List<ValueChange> values, Optional<W
         List<String> enable = setup.map(Watchdogs::enable).orElse(List.of("stonith", "sbd", "enable")).stream()
                 .filter(word -> absent.stream().noneMatch(node -> word.endsWith("@" + node))).toList();
         String purpose = before.topology().cluster().sbd().isEmpty() ? "Enable SBD" : "Change the SBD settings";
+        if (TieBreakerState.isSetByEnablingSbd(before, after)) {
+            purpose += ". pcs also turns on auto_tie_breaker, because the number of nodes is even";
+        }
         steps.add(ManualStep.before(purpose + ": pcs " + ShellQuoting.words(enable)));
         // pcs writes the whole file, so this includes the options that do not change.
         List<String> edits = new ArrayList<>();
