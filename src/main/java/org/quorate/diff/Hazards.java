@@ -41,9 +41,12 @@ public final class Hazards {
         hazards.disabledRemotes(old, now);
         hazards.newRoles(old, now);
         old.topology().all(Primitive.class).forEach(primitive -> hazards.hiddenMonitors(primitive, now.topology()));
-        hazards.leaving();
+        CorosyncChange change = CorosyncChange.of(before, after);
+        hazards.leaving(change.withLeavingNodes().orElse(before.topology()));
+        change.downtime(old).ifPresent(what -> hazards.found.add(new Hazard(what, change.whyNodesLeaveFirst().orElse(""), List.of(),
+                false)));
         hazards.replicationState();
-        hazards.stops();
+        hazards.stops(change);
         return List.copyOf(hazards.found);
     }
 
@@ -107,9 +110,9 @@ public final class Hazards {
     }
 
     /// nodes leave one after the other, each while it still counts
-    private void leaving() {
-        Topology present = before.topology();
-        for (ClusterNode node : before.topology().all(ClusterNode.class)
+    private void leaving(Topology start) {
+        Topology present = start;
+        for (ClusterNode node : start.all(ClusterNode.class)
                 .filter(each -> after.topology().named(ClusterNode.class, each.name()).isEmpty()).toList()) {
             if (isQuorate(present, List.of()) && !isQuorate(present, List.of(node.name()))) {
                 found.add(new Hazard("Quorum is lost when %s is removed.".formatted(node.name()), "Add other nodes first.",
@@ -123,11 +126,11 @@ public final class Hazards {
         return QuorumOutlook.of(Facts.of(topology)).afterLossOf(lost).isQuorate();
     }
 
-    private void stops() {
-        CorosyncChange change = CorosyncChange.of(before, after);
+    private void stops(CorosyncChange change) {
+        String keepingIds = change.changesNodeIds() ? " To keep a node's present id, set its nodeId in the design." : "";
         for (CorosyncChange.Outage outage : change.outages()) {
             found.add(new Hazard("The cluster must be stopped on all nodes: %s.".formatted(String.join("; ", outage.reasons())),
-                    outage.effect(), List.of(), true));
+                    outage.effect() + keepingIds, List.of(), true));
         }
         change.warnings().forEach(warning -> found.add(new Hazard(warning, "", List.of(), false)));
     }

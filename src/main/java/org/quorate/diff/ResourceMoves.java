@@ -19,6 +19,7 @@ import org.quorate.cib.XmlElement;
 import org.quorate.diff.ResourceMove.Kind;
 import org.quorate.export.change.AttributeStages;
 import org.quorate.export.pcs.ChangeScript;
+import org.quorate.export.pcs.CorosyncChange;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.Status;
@@ -72,14 +73,15 @@ public final class ResourceMoves {
         AttributeStages stages = new AttributeStages(before, after);
         Startup initial = reported.orElseGet(() -> FreshStart.unblocked(before).startup());
         Map<String, Places> from = places(initial.state());
-        Optional<ClusterState> draining = draining(initial.state());
+        Optional<Facts> withLeavingNodes = CorosyncChange.pushedWithLeavingNodes(before, after).map(Facts::of);
+        Optional<ClusterState> draining = draining(initial.state()).filter(_ -> withLeavingNodes.isEmpty());
         Startup drained = draining.map(state -> settled(state, isReported)).orElse(initial);
         Startup started = withAttributes(drained, stages::withCopies);
         Optional<ClusterState> disabled = ChangeScript.beforeThePush(stages.held(), after.topology())
                 .map(topology -> given(started, SchedulingProblem.of(Facts.of(topology)), down));
         Optional<Startup> cleared = disabled.map(state -> settled(state, isReported));
         Map<String, Places> meanwhile = cleared.or(() -> draining.map(_ -> drained)).map(rest -> places(rest.state())).orElse(from);
-        SchedulingProblem last = FreshStart.unblocked(after).problem();
+        SchedulingProblem last = FreshStart.unblocked(withLeavingNodes.orElse(after)).problem();
         Optional<SchedulingProblem> early = stages.early().map(topology -> SchedulingProblem.of(Facts.of(topology)));
         ClusterState given = given(cleared.orElse(started), early.orElse(last), down).with(joinedNodes());
         Set<String> changed = restarted(given);
@@ -103,7 +105,7 @@ public final class ResourceMoves {
         return moves;
     }
 
-    /// Cluster nodes leave before the push, so their resources move under the earlier configuration. Empty if none leaves.
+    /// The resources of cluster nodes that leave before the push move under the earlier configuration. Empty if none leaves.
     private Optional<ClusterState> draining(ClusterState state) {
         Map<String, UnaryOperator<NodeState>> leaving = new HashMap<>();
         for (Node node : before.nodes().clusterNodes()) {

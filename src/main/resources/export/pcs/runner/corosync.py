@@ -62,6 +62,18 @@ def read_nodes(path):
     return [values for label, values in read_sections(path) if label.startswith("node ")]
 
 
+def set_node_id(path, name, wanted):
+    """pcs writes the id of a new node in the line after its name."""
+    owner = next((node.get("name") for node in read_nodes(path) if node.get("nodeid") == wanted), name)
+    with open(path, encoding="utf-8", errors="surrogateescape") as file:
+        text, count = re.subn(rf"(\sname: {re.escape(name)}\s+nodeid: )\d+", rf"\g<1>{wanted}", file.read())
+    if owner != name or count != 1:
+        return printable(f"{name} cannot get the id {wanted}. Start it, and set its nodeId in the design as in {path}.")
+    with open(path, "w", encoding="utf-8", errors="surrogateescape") as file:
+        file.write(text)
+    return None
+
+
 def read_conf(path):
     """Returns the options by their path, such as {"totem token": "3000"}."""
     options = {f"{label} {key}": value for label, values in read_sections(path) for key, value in values.items()}

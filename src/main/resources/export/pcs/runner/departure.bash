@@ -27,6 +27,27 @@ vacate() {
     must helper empty-nodes state.xml "${nodes[@]}"
 }
 
+# require_replaceable NODE...: precedes the first change if these nodes leave only after the push.
+require_replaceable() {
+    read_present
+    read_status state.xml || stop "Cannot read what runs on $*. 'pcs status' shows why."
+    if contains "$(crm_node --name)" "$@"; then stop 'This node leaves. Run the script on one that stays.'; fi
+    must helper vacatable before.xml state.xml "$@"
+    must helper spare-vote state.xml
+}
+
+# Until the push, the services of the leaving nodes have no other place.
+require_pushed() {
+    require_finished_before corosync
+    read_present
+    if has_joining_rule before.xml; then stop 'The new nodes cannot run resources yet. Run build and push first.'; fi
+}
+
+remove_unused_fencing() {
+    read_present
+    push_commands after_removal "The nodes are removed, but their fencing may remain. To finish, $TO_FINISH."
+}
+
 # resume_removal NODE...: follows a "pcs cluster node remove" that has failed in a running cluster.
 resume_removal() {
     local later=$CHANGED
@@ -75,6 +96,7 @@ confirm_removal() {
 
 # Precedes a push that may remove the fence devices of cluster nodes.
 warn_of_present_nodes() {
+    if [[ " ${FUNCTIONS[*]} " == *' push corosync '* ]]; then return; fi
     if is_live && ! capture helper unlisted present.conf "${REMOVED_NODES[@]}"; then
         say "Warning: corosync.conf still lists a node that this change removes, so the push can leave it unfenced." >&2
         say "Finish the earlier numbered steps, and run build again." >&2

@@ -85,6 +85,18 @@ def require_vacatable(cib_file, state_file, *names):
     return hosts.verdict(problems, TITLE)
 
 
+def require_spare_vote(state_file):
+    """A new node counts for quorum before it has started."""
+    members = ET.parse(state_file).findall("nodes/node[@type='member']")
+    offline = [node.get("name") for node in members if node.get("online") != "true"]
+    if not offline or 2 * (len(members) - len(offline)) > len(members) + 1:
+        return None
+    return (
+        f"Quorum could be lost while a node joins, because these nodes are offline: {' '.join(offline)}. "
+        "Start them, or first remove them in a change of its own."
+    )
+
+
 def require_empty(state_file, *names):
     state = ET.parse(state_file).getroot()
     active = {

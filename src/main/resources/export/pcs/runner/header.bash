@@ -1,7 +1,7 @@
 # ----------------------------------------------------------------------------------------------------------------------
 # Quorate's runner for guarded pcs scripts and change scripts. It is the same for every design and every target.
-# Start reading at main. Only form_cluster, join_nodes, prepare_for_joining, push, vacate and forget_cluster_nodes
-# change hosts or the cluster.
+# Start reading at main. Only form_cluster, join_nodes, push_commands, push, vacate, set_node_id and
+# forget_cluster_nodes change hosts or the cluster.
 # It needs bash 4.4, and Python 3.6 with its standard library.
 #
 # The script of a design defines:
@@ -29,6 +29,7 @@
 #   PAUSED             the resources that manual steps disable before the push, and enable after it
 #   ENDED              the settings of operators that the runner does not keep, such as "node birch standby"
 #   for_joining        if cluster nodes join: the commands that must be applied first
+#   after_removal      if cluster nodes leave after the push: the commands that delete their fencing
 # If the user's profile describes agents that write node attributes, it also defines:
 #   OWN_WRITERS        further lines for attribute-writers.txt
 

@@ -37,6 +37,18 @@ require_qnetd() {
     show helper qnetd "$@"
 }
 
+# require_new_host NAME addr=ADDRESS...: precedes a change that comes before join.
+require_new_host() {
+    read_present
+    show helper new-host before.xml "$@"
+}
+
+# set_node_id NAME ID: replaces the id that pcs has given to a node that has not started yet.
+set_node_id() {
+    must helper set-node-id "$COROSYNC_CONF" "$@"
+    pcs cluster sync
+}
+
 read_corosync_conf() {
     must pcs cluster corosync
     mv output present.conf
@@ -53,10 +65,11 @@ rehearse() {
             printf '%s\0' "$@" '' >>commands
             case "$*" in
                 *'cluster node '* | *'quorum device remove') must command pcs cluster cib before.xml ;;&
-                *'cluster node '* | *'cluster link '* | *'cluster start '*) ;;
+                *'cluster node '* | *'cluster link '* | *'cluster start '* | 'cluster reload '*) ;;
                 *) must command pcs --corosync_conf rehearsed.conf "$@" ;;
             esac
         }
+        set_node_id() { :; }
         "$1"
     )
     show helper rehearse commands present.conf before.xml "$2"
@@ -74,16 +87,20 @@ has_joining_rule() {
     grep -q 'id="joining-nodes"' "$1"
 }
 
+# push_commands FUNCTION MESSAGE: applies commands of the script to before.xml, and pushes the result.
+push_commands() {
+    must helper start-change before.xml new.xml
+    run_commands "$1"
+    complete_copy
+    forget_departed_before_push
+    if_stopped "$2"
+    push_stage new.xml
+}
+
 # Pushes what new cluster nodes need before they join, unless an earlier call has done that.
-# shellcheck disable=SC2034  # on_exit reads CHANGED
 prepare_for_joining() {
     read_present
     if has_joining_rule before.xml; then return; fi
-    must helper start-change before.xml new.xml
-    run_commands for_joining
-    complete_copy
-    forget_departed_before_push
-    CHANGED='Stopped while the fencing of the new nodes was being configured. Run join again.'
-    push_stage new.xml
+    push_commands for_joining 'Stopped while the fencing of the new nodes was being configured. Run join again.'
     wait_until_stable 'the fencing of the new nodes is configured.'
 }

@@ -2,6 +2,7 @@
 
 Source: pcs 0.11.5, lib/commands/cluster.py and quorum.py, lib/corosync/config_validators.py, lib/sbd.py
 """
+import os
 import socket
 
 import cib
@@ -151,6 +152,12 @@ def read_commands(file):
 def require_accepted(commands_file, conf_file, cib_file, state):
     rehearsal = Rehearsal(conf_file, cib_file, state == "running")
     return hosts.verdict([each for words in read_commands(commands_file) for each in rehearsal.problems(words)], TITLE)
+
+
+def require_new_host(cib_file, name, *words):
+    rehearsal = Rehearsal(os.devnull, cib_file, True)
+    problems = ask(name, lambda session: rehearsal.host_problems(session, words))
+    return hosts.verdict(problems, "join would fail, because:")
 
 
 def require_qnetd(host, port):

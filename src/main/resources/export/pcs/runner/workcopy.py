@@ -66,6 +66,10 @@ def restore_entries(new_file, entries_file):
 
 def start_from_backup(old_file, former_file, new_file):
     tree = cib.parse_with_comments(former_file)
+    # The push can precede the removal of cluster nodes, and these do not return.
+    gone = set(cib.read_words("removed-nodes")) - {node.get("uname") for node in ET.parse(old_file).iter("node")}
+    for section in tree.findall("configuration/nodes"):
+        section[:] = [node for node in section if node.get("type") == "remote" or node.get("uname") not in gone]
     nodes = tree.findall("configuration/nodes/node")
     require_cluster_nodes(old_file, [node.get("uname") for node in nodes if node.get("type") != "remote"])
     for parent in list(tree.iter()):

@@ -48,7 +48,8 @@ record ChangeHeader(ScriptText text, CorosyncChange corosync, List<String> secre
                 : "stops the cluster and its managed resources";
         String starting = corosync.leavesClusterStopped() ? "leaves it stopped" : "starts it again";
         return switch (function) {
-            case CorosyncChange.LIVE -> "changes corosync.conf while the cluster runs";
+            case CorosyncChange.LIVE -> corosync.leavesLast() ? "removes the old nodes, which the push has emptied, and then their fencing"
+                    : "changes corosync.conf while the cluster runs";
             case CorosyncChange.STOPPED -> "%s, changes corosync.conf, and %s".formatted(stopping, starting);
             case CorosyncChange.JOIN -> corosync.joinsStopped()
                     ? "configures fencing, %s, adds the new nodes, and %s".formatted(stopping, starting)

@@ -71,6 +71,8 @@ public final class ChangeScript {
     /// in words, with its present name
     private final String cluster;
     private final List<Part> parts;
+    /// what must wait for the nodes that leave after the push
+    private final List<Part> afterRemoval;
     private final AttributeStages stages;
     private final List<String> ownWriters;
     private final List<String> secretParameters;
@@ -104,15 +106,19 @@ public final class ChangeScript {
         cluster = (before.topology().cluster().name().isBlank() ? whole : old.plan()).cluster();
         corosync = new CorosyncChange(before, after, version);
         Map<String, List<String>> joining = corosync.joining();
-        Side meanwhile = joining.isEmpty() ? old : side(JoiningNodesDesign.meanwhile(withoutKept, after, joining.keySet()));
+        Design toPush = corosync.leavesLast() ? LeavingNodesDesign.meanwhile(withoutKept, after, corosync.departure()) : after;
+        Side pushed = corosync.leavesLast() ? side(toPush) : now;
+        afterRemoval = corosync.leavesLast() ? parts(pushed, now, RenamedProperties.NONE) : List.of();
+        Side meanwhile = joining.isEmpty() ? old : side(JoiningNodesDesign.meanwhile(withoutKept, toPush, joining.keySet()));
         List<Part> first = joining.isEmpty() ? List.of()
                 : JoinText.withLevelsAsXml(parts(old, meanwhile, RenamedProperties.NONE), meanwhile, joining.keySet());
-        List<Part> edits = parts(meanwhile, now, RenamedProperties.between(withoutKept, PacemakerTarget.applied(after, options.target())));
+        List<Part> edits = parts(meanwhile, pushed, RenamedProperties.between(withoutKept, PacemakerTarget.applied(after, options
+                .target())));
         parts = edits.isEmpty() && !removedNodes.leftovers().isEmpty() ? ONLY_LEFTOVERS : edits;
         stages = new AttributeStages(Facts.of(before.topology()), Facts.of(deployed.topology()));
         ownWriters = AttributeWriterTable.own(List.of(before.topology(), after.topology()));
         secretParameters = Stream.concat(old.secretParameters(), now.secretParameters()).distinct().toList();
-        secrets = PcsPlanner.secrets(Stream.concat(first.stream(), parts.stream()).toList());
+        secrets = PcsPlanner.secrets(Stream.of(first, parts, afterRemoval).flatMap(List::stream).toList());
         spelling = Spelling.change(secrets, version);
         join = joining.isEmpty() ? Optional.empty()
                 : Optional.of(new JoinText(first, entries(old, now, joining.keySet()), corosync, spelling));
@@ -249,7 +255,7 @@ public final class ChangeScript {
             return text.result(manualSteps.asLeftOut(steps.manual()));
         }
         variables(functions);
-        new CorosyncText(corosync, text, spelling).write();
+        new CorosyncText(corosync, text, spelling).write(afterRemoval);
         if (!parts.isEmpty()) {
             join.ifPresent(nodes -> nodes.write(text));
             text.function("configuration", () -> {

@@ -1,5 +1,6 @@
 package org.quorate.export.pcs;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.quorate.export.pcs.command.Spelling;
@@ -17,13 +18,19 @@ record ClusterStart(long delay) {
 
     /// `node add --start` ignores `--request-timeout`, so a delayed node gets a command of its own.
     ///
-    /// @param add the words of `cluster node add`
-    List<String> newNode(String name, List<String> add, Spelling spelling) {
-        if (!isDelayed()) {
+    /// @param add       the words of `cluster node add`
+    /// @param numbering the lines that change the node's id before it starts
+    List<String> newNode(String name, List<String> add, List<String> numbering, Spelling spelling) {
+        if (!isDelayed() && numbering.isEmpty()) {
             return spelling.command("pcs", add, Stream.concat(Stream.of("--enable", "--start"), options().stream()).toList());
         }
-        return Stream.concat(spelling.command("pcs", add, List.of("--enable")).stream(),
-                spelling.command("pcs", List.of("cluster", "start", name), options()).stream()).toList();
+        List<String> lines = new ArrayList<>(spelling.command("pcs", add, List.of("--enable")));
+        if (!numbering.isEmpty()) {
+            lines.addAll(numbering);
+            lines.add("pcs cluster reload corosync");
+        }
+        lines.addAll(spelling.command("pcs", List.of("cluster", "start", name), options()));
+        return lines;
     }
 
     private List<String> options() {

@@ -50,7 +50,7 @@ record ClusterStop(Position position, Optional<String> function, List<Command> e
             return Position.BEFORE_JOIN;
         }
         // Pacemaker shuts down if the push configures watchdog fencing without SBD. And a node needs its fence device until it has left.
-        boolean removesNodes = corosync.stoppedCommands().stream().anyMatch(command -> command.calls("cluster", "node"));
+        boolean removesNodes = corosync.stoppedCommands().stream().anyMatch(Command::removesNodes);
         if (sbd.filter(change -> !change.isRemoval()).isPresent() || removesNodes) {
             return Position.BEFORE_PUSH;
         }

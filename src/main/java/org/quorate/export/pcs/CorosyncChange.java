@@ -6,11 +6,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.corosync.PcsDefaults;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.change.CorosyncValues;
 import org.quorate.export.change.Differences;
+import org.quorate.export.change.SbdValues;
 import org.quorate.export.corosync.CorosyncExporter;
 import org.quorate.export.pcs.CorosyncCommands.Command;
 import org.quorate.export.pcs.CorosyncCommands.DeviceSetup;
@@ -26,6 +28,9 @@ import org.quorate.model.CibBoolean;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
 import org.quorate.model.QuorumDevice;
+import org.quorate.model.Topology;
+import org.quorate.text.Count;
+import org.quorate.text.Names;
 
 /// The difference between two designs outside the CIB: corosync.conf with its nodes and quorum device, SBD, and the stops that these need.
 public final class CorosyncChange {
@@ -40,6 +45,10 @@ public final class CorosyncChange {
     private final PcsVersion version;
     private final Optional<Setup> setup;
     private final Optional<SbdChange> sbd;
+    private final Departure departure;
+    /// why nodes cannot leave after the push, although that would be better
+    private final Optional<String> obstacle;
+    private final boolean leavesLast;
     private final CorosyncCommands commands;
     private final List<ClusterStop> stops;
     private final ClusterStart start;
@@ -73,10 +82,27 @@ public final class CorosyncChange {
                 setup.map(Setup::byHand).orElse(List.of()));
         SbdTiming timing = sbd.filter(change -> !change.isRemoval())
                 .map(change -> change.precedesJoin() ? SbdTiming.BEFORE_JOIN : SbdTiming.AFTER_JOIN).orElse(SbdTiming.NOT_BEFORE_PUSH);
-        commands = new CorosyncCommands(have, want, device, TieBreakerState.atStart(before, after, sbd.isPresent()), timing);
+        TieBreakerState tieBreaker = TieBreakerState.atStart(before, after, sbd.isPresent());
+        CorosyncCommands leavingFirst = new CorosyncCommands(have, want, device, tieBreaker, timing, false);
+        departure = Departure.between(before, after);
+        boolean shouldLeaveLast = leavingFirst.commands().stream().anyMatch(Command::removesNodes)
+                && (!leavingFirst.joining().isEmpty() || !departure.strandedServices(before).isEmpty());
+        CorosyncCommands preferred = shouldLeaveLast ? new CorosyncCommands(have, want, device, tieBreaker, timing, true) : leavingFirst;
+        obstacle = shouldLeaveLast ? departure.reuse().or(() -> otherWork(preferred)) : Optional.empty();
+        leavesLast = shouldLeaveLast && obstacle.isEmpty();
+        commands = leavesLast ? preferred : leavingFirst;
         stops = ClusterStop.of(commands, sbd);
         // Either delay can be in force at a start.
         start = new ClusterStart(Math.max(before.sbd().startDelay(), after.sbd().startDelay()) / 1000);
+    }
+
+    /// Manual work in a stopped cluster would have to include the leaving nodes, and no function could run live commands before a stop.
+    private Optional<String> otherWork(CorosyncCommands leavingLast) {
+        boolean hasLiveWork = leavingLast.commands().stream().anyMatch(command -> command.live() && !command.removesNodes());
+        boolean stopsTooEarly = ClusterStop.of(leavingLast, sbd).stream()
+                .anyMatch(stop -> stop.position() != ClusterStop.Position.AFTER_PUSH && (stop.isManual() || hasLiveWork));
+        return sbd.isEmpty() && !stopsTooEarly && leavingLast.allowsLeavingLast() ? Optional.empty()
+                : Optional.of("the change also affects SBD, a link or a setting that needs a stop. To avoid that, make two changes");
     }
 
     public static CorosyncChange of(Design before, Design after) {
@@ -110,6 +136,59 @@ public final class CorosyncChange {
         return warnings;
     }
 
+    /// Returns the later configuration with the leaving nodes in standby, if they leave only after the push.
+    public Optional<Topology> withLeavingNodes() {
+        return leavesLast ? Optional.of(LeavingNodesDesign.withNodes(before.topology(), after.topology(), departure.names()))
+                : Optional.empty();
+    }
+
+    /// The same for a caller that needs nothing else of the change.
+    public static Optional<Topology> pushedWithLeavingNodes(Facts before, Facts after) {
+        return Departure.between(before, after).names().isEmpty() ? Optional.empty()
+                : of(Design.of(before.topology()), Design.of(after.topology())).withLeavingNodes();
+    }
+
+    /// Whether `corosync` follows the push, and removes the nodes that this has emptied.
+    boolean leavesLast() {
+        return leavesLast;
+    }
+
+    Departure departure() {
+        return departure;
+    }
+
+    /// Says which services stay down, until when and why, if nodes must leave before the push; empty if none does.
+    ///
+    /// @param start the earlier design, with its status if there is one
+    public Optional<String> downtime(Facts start) {
+        List<String> services = leavesLast || leavingFunction().isEmpty() ? List.of() : departure.strandedServices(start);
+        if (services.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of("%s %s stopped from the script's %s until its push.".formatted(Names.listed(services, services.size()),
+                Count.form(services.size(), "stays", "stay"), leavingFunction().orElseThrow()));
+    }
+
+    /// Says why nodes leave before the new ones join or before the push; empty if that order does no harm.
+    public Optional<String> whyNodesLeaveFirst() {
+        int remaining = before.nodes().clusterNodes().size() - departure.names().size();
+        return obstacle.map(reason -> "%s must leave first, so the cluster has only %s for a while: %s."
+                .formatted(Names.listed(departure.names()), Count.of(remaining, "node"), reason));
+    }
+
+    private Optional<String> leavingFunction() {
+        return Stream.of(LIVE, STOPPED, JOIN).filter(function -> commandsOf(function).stream().anyMatch(Command::removesNodes)).findFirst();
+    }
+
+    /// Whether the change gives a node another id, which pcs may have chosen.
+    public boolean changesNodeIds() {
+        return commands().stream().anyMatch(NodeNumbering::changesId);
+    }
+
+    Optional<String> correctedId(String node) {
+        return commands.correctedId(node);
+    }
+
     List<ClusterStop> stops() {
         return stops;
     }
@@ -131,6 +210,13 @@ public final class CorosyncChange {
     /// Whether corosync.conf is left with the tie breaker that pcs has set for watchdog-only SBD, although nothing needs it any more.
     boolean leavesTieBreakerBehind() {
         return commands.keepsTieBreakerOfPcs() && !TieBreakerState.isRequired(after);
+    }
+
+    /// Whether pcs sets the tie breaker although the later design rules it out, so that the cluster would differ from the design.
+    boolean contradictsTieBreakerOfPcs() {
+        boolean isSetByPcs = TieBreakerState.isRequired(after) && !TieBreakerState.isRequired(before);
+        return isSetByPcs && after.topology().cluster().sbd().isPresent() && !SbdValues.leavesTieBreakerToPcs(after.topology())
+                && !after.topology().cluster().corosync().isQuorumOptionOn(TieBreakerState.OPTION);
     }
 
     Optional<RenameSteps> rename() {
@@ -169,10 +255,15 @@ public final class CorosyncChange {
 
     /// The commands that a function of the script runs, apart from those that add nodes.
     List<Command> commandsOf(String function) {
-        if (function.equals(LIVE)) {
-            return commands().stream().filter(Command::live).toList();
+        return commands().stream().filter(command -> !command.byHand() && functionOf(command).equals(function)).toList();
+    }
+
+    /// New nodes join a cluster that has its new links and quorum device, so `join` has those commands if `corosync` comes later.
+    private String functionOf(Command command) {
+        if (!command.live()) {
+            return joinsStopped() ? JOIN : STOPPED;
         }
-        return function.equals(joinsStopped() ? JOIN : STOPPED) ? commands.stoppedCommands() : List.of();
+        return leavesLast && !joining().isEmpty() && !command.removesNodes() ? JOIN : LIVE;
     }
 
     Map<String, Set<String>> options() {

@@ -49,6 +49,7 @@ final class CorosyncCommands {
     private boolean joinsStopped;
     private boolean joinsForTieBreaker;
     private final boolean addsDeviceAfterRename;
+    private final NodeNumbering numbering;
 
     /// How the wanted quorum device is added.
     ///
@@ -79,6 +80,10 @@ final class CorosyncCommands {
             return !byHand && Collections.indexOfSubList(words, List.of(subcommand)) == 0;
         }
 
+        boolean removesNodes() {
+            return calls("cluster", "node", "remove");
+        }
+
         boolean renamesCluster() {
             return byHand && isRename(words.getFirst().split("=", 2)[0]);
         }
@@ -97,10 +102,12 @@ final class CorosyncCommands {
     /// @param want   those of the wanted one
     /// @param device the command that adds the wanted quorum device
     CorosyncCommands(Map<String, String> have, Map<String, String> want, List<String> device) {
-        this(have, want, new DeviceSetup(device, List.of()), TieBreakerState.WITHOUT_SBD, SbdTiming.NOT_BEFORE_PUSH);
+        this(have, want, new DeviceSetup(device, List.of()), TieBreakerState.WITHOUT_SBD, SbdTiming.NOT_BEFORE_PUSH, false);
     }
 
-    CorosyncCommands(Map<String, String> have, Map<String, String> want, DeviceSetup device, TieBreakerState atStart, SbdTiming sbd) {
+    /// @param leavesLast whether nodes leave only after the new ones have joined
+    CorosyncCommands(Map<String, String> have, Map<String, String> want, DeviceSetup device, TieBreakerState atStart, SbdTiming sbd,
+            boolean leavesLast) {
         this.have = new TreeMap<>(have);
         this.want = new TreeMap<>(want);
         this.device = device;
@@ -110,7 +117,7 @@ final class CorosyncCommands {
         boolean had = hasDevice(have);
         boolean has = hasDevice(want);
         findMembers(old, nodes);
-        int staying = old.size() - leaving.size();
+        int staying = leavesLast ? old.size() : old.size() - leaving.size();
         boolean canAddDevice = has && !device.command().isEmpty();
         addsDeviceAfterRename = canAddDevice && differing().anyMatch(CorosyncCommands::isRename);
         boolean replacesDevice = canAddDevice && had && differing().anyMatch(name -> SettingProcedure.of(name).method() == Method.REPLACE);
@@ -120,7 +127,9 @@ final class CorosyncCommands {
         if (addsDeviceFirst) {
             addDevice();
         }
-        removeNodes(staying, had || addsDeviceFirst && commands.getLast().live());
+        if (!leavesLast) {
+            removeNodes(staying, had || addsDeviceFirst && commands.getLast().live());
+        }
         links(old, nodes);
         if (addsDeviceAfterRename) {
             // The certificates contain the name. The device goes only after the stop, so that quorum never lacks its votes.
@@ -141,6 +150,14 @@ final class CorosyncCommands {
         }
         planJoining(staying, has && (had || addsDevice) || sbd == SbdTiming.BEFORE_JOIN);
         values(had, has);
+        if (leavesLast) {
+            removeNodes(nodes.size(), has);
+        }
+        // The stop that precedes the join has already given the other nodes their new ids.
+        Map<String, String> taken = NodeNumbering.idsIn(sbd == SbdTiming.BEFORE_JOIN ? want : have);
+        taken.keySet().removeIf(name -> joining.containsKey(name) || !leavesLast && leaving.contains(name));
+        numbering = NodeNumbering.of(taken.values(), joining.keySet(), taken.isEmpty() ? Map.of() : NodeNumbering.idsIn(want));
+        commands.addAll(numbering.edits());
         derived(VOTES, "", addsDeviceAfterRename || runs("quorum", "device"), "ffsplit".equals(want.get("quorum device net algorithm"))
                 ? "1" : "");
         // The tie breaker that pcs has set displaces two_node.
@@ -281,6 +298,23 @@ final class CorosyncCommands {
         return reasons.stream().distinct().toList();
     }
 
+    /// Whether nodes that leave last can do so: in a running cluster, and without an address on a new link.
+    boolean allowsLeavingLast() {
+        for (Command command : commands) {
+            boolean needsAddresses = command.calls("cluster", "link", "add")
+                    || command.calls("cluster", "link", "update") && !command.words().contains("options");
+            if (needsAddresses || command.removesNodes() && !command.live()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /// Returns the id that a new node needs instead of the one that pcs gives it.
+    Optional<String> correctedId(String node) {
+        return Optional.ofNullable(numbering.corrections().get(node));
+    }
+
     /// Whether the new nodes are added while the cluster is stopped.
     boolean joinsStopped() {
         return joinsStopped;
@@ -380,7 +414,7 @@ final class CorosyncCommands {
                 joining.put(name, List.copyOf(addresses.values()));
             }
         });
-        // pcs numbers what joins
+        // NodeNumbering has the ids of new nodes.
         Stream.of(have, want).forEach(conf -> conf.keySet()
                 .removeIf(name -> name.startsWith("node ") && name.endsWith(" nodeid")
                         && !both.contains(name.substring(5, name.length() - 7))));

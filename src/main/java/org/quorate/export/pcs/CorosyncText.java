@@ -1,5 +1,6 @@
 package org.quorate.export.pcs;
 
+import static org.quorate.export.pcs.CorosyncChange.JOIN;
 import static org.quorate.export.pcs.CorosyncChange.LIVE;
 import static org.quorate.export.pcs.CorosyncChange.STOPPED;
 import static org.quorate.export.pcs.command.ScriptText.INDENTATION;
@@ -7,6 +8,7 @@ import static org.quorate.export.pcs.command.ScriptText.INDENTATION;
 import java.util.ArrayList;
 import java.util.List;
 import org.quorate.export.pcs.CorosyncCommands.Command;
+import org.quorate.export.pcs.command.PcsPlan.Part;
 import org.quorate.export.pcs.command.ScriptText;
 import org.quorate.export.pcs.command.ShellQuoting;
 import org.quorate.export.pcs.command.Spelling;
@@ -18,7 +20,11 @@ import org.quorate.model.QuorumDevice;
 record CorosyncText(CorosyncChange change, ScriptText text, Spelling spelling) {
     static final String WHY_FORCED = "pcs needs --force, because it cannot read the CIB of a stopped cluster.";
 
-    void write() {
+    /// @param afterRemoval the commands that delete the fencing of nodes that leave after the push
+    void write(List<Part> afterRemoval) {
+        if (!afterRemoval.isEmpty()) {
+            text.function("after_removal", () -> text.parts(afterRemoval, spelling, INDENTATION));
+        }
         if (!change.commandsOf(LIVE).isEmpty()) {
             begin(LIVE);
             forLeavingNodes("vacate", LIVE);
@@ -26,6 +32,7 @@ record CorosyncText(CorosyncChange change, ScriptText text, Spelling spelling) {
                     + "To finish, create the script again from the cluster's files.");
             text.inside(List.of(commandsOf(LIVE)));
             forLeavingNodes("confirm_removal", LIVE);
+            text.inside(afterRemoval.isEmpty() ? List.of() : List.of("remove_unused_fencing"));
             text.line("}");
         }
         if (!change.commandsOf(STOPPED).isEmpty()) {
@@ -44,8 +51,28 @@ record CorosyncText(CorosyncChange change, ScriptText text, Spelling spelling) {
     private void begin(String function) {
         text.function(commandsOf(function), () -> change.commandsOf(function).forEach(this::write));
         text.lines("\n" + function + "() {");
+        if (change.leavesLast() && function.equals(LIVE)) {
+            text.inside(List.of("require_pushed"));
+        }
         requireUntouched();
         checks(function, change.addsDevice(function), function.equals(STOPPED));
+        if (precedesJoin(function)) {
+            checkNewHosts();
+        }
+    }
+
+    private boolean precedesJoin(String function) {
+        return function.equals(LIVE) ? !change.leavesLast() : change.stops().getFirst().position() == ClusterStop.Position.BEFORE_JOIN;
+    }
+
+    /// A host that is still a cluster node can only be logged in to.
+    private void checkNewHosts() {
+        change.joining().forEach((name, addresses) -> {
+            text.inside(spelling.command("log_in", List.of(name, "addr=" + addresses.getFirst())));
+            if (!change.departure().isTakenOverBy(name)) {
+                text.inside(spelling.command("require_new_host", JoinText.nodeWords(name, change)));
+            }
+        });
     }
 
     void requireUntouched() {
@@ -70,6 +97,9 @@ record CorosyncText(CorosyncChange change, ScriptText text, Spelling spelling) {
         text.inside(List.of("require_cluster_nodes"));
         change.device().flatMap(QuorumDevice::host).filter(_ -> needsQnetd)
                 .ifPresent(host -> text.inside(spelling.command("require_qnetd", List.of(host, change.qnetdPort()))));
+        if (change.leavesLast() && (function.equals(JOIN) || precedesJoin(function))) {
+            text.inside(List.of("require_replaceable " + ShellQuoting.words(change.departure().names())));
+        }
         text.inside(List.of("rehearse %s %s".formatted(commandsOf(function), isStopped ? "stopped" : "running")));
         if (isStopped && change.keepsResourcesRunning() && !change.staysInMaintenance()) {
             text.line(INDENTATION + "local found=; if is_in_maintenance; then found=yes; fi");
@@ -85,7 +115,7 @@ record CorosyncText(CorosyncChange change, ScriptText text, Spelling spelling) {
     }
 
     private static List<String> leaving(Command command) {
-        return command.calls("cluster", "node", "remove") ? command.words().subList(3, command.words().size()) : List.of();
+        return command.removesNodes() ? command.words().subList(3, command.words().size()) : List.of();
     }
 
     void ifStopped(String message) {

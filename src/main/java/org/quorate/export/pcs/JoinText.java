@@ -63,19 +63,30 @@ record JoinText(List<Part> parts, List<Step> entries, CorosyncChange change, Spe
             text.line(INDENTATION
                     + "# " + CorosyncText.WHY_FORCED + " join checks the hosts first.");
         }
-        change.joining().forEach((name, addresses) -> {
-            List<String> all = addresses.stream().map(address -> "addr=" + address).toList();
-            List<String> add = Stream.of(List.of("cluster", "node", "add", name), all, watchdogs(name)).flatMap(List::stream).toList();
-            text.inside(change.joinsStopped() ? spelling.command("pcs", add, List.of("--enable", "--force"))
-                    : change.start().newNode(name, add, spelling));
-        });
-        if (change.joinsStopped() && change.leavesTieBreakerBehind() && change.sbd().isEmpty()) {
+        for (String name : change.joining().keySet()) {
+            List<String> add = Stream.concat(Stream.of("cluster", "node", "add"), nodeWords(name, change).stream()).toList();
+            List<String> numbering = change.correctedId(name).map(id -> spelling.command("set_node_id", List.of(name, id))).orElse(List
+                    .of());
+            if (change.joinsStopped()) {
+                text.inside(spelling.command("pcs", add, List.of("--enable", "--force")));
+                text.inside(numbering);
+            } else {
+                text.inside(change.start().newNode(name, add, numbering, spelling));
+            }
+        }
+        if (change.joinsStopped() && change.leavesTieBreakerBehind() && change.sbd().isEmpty() && !change.leavesLast()) {
             text.line(INDENTATION + StopSteps.CLEAR_TIE_BREAKER);
         }
     }
 
+    /// Returns the name, addresses and SBD devices of a new node, as `pcs cluster node add` takes them.
+    static List<String> nodeWords(String name, CorosyncChange change) {
+        List<String> addresses = change.joining().getOrDefault(name, List.of()).stream().map(address -> "addr=" + address).toList();
+        return Stream.of(List.of(name), addresses, watchdogs(name, change)).flatMap(List::stream).toList();
+    }
+
     /// pcs wants to be told the watchdog and the disks of a node that joins a cluster with SBD.
-    private List<String> watchdogs(String node) {
+    private static List<String> watchdogs(String node, CorosyncChange change) {
         List<String> sbd = change.sbdOfNewNodes().map(Watchdogs::enable).orElse(List.of());
         return sbd.stream().map(word -> word.endsWith("@" + node) ? word.substring(0, word.lastIndexOf('@')) : word)
                 .filter(word -> word.startsWith("device=") || word.startsWith("watchdog=") && !word.contains("@")).toList();

@@ -48,7 +48,9 @@ final class ManualSteps {
                 new ManagingSteps(before, after, status).all(), ofRemoteNodes);
 
         add(at(Moment.BEFORE, groups));
-        run(CorosyncChange.LIVE, !corosync.commandsOf(CorosyncChange.LIVE).isEmpty());
+        corosync.downtime(Facts.of(before.topology(), status)).ifPresent(downtime -> add(List.of(ManualStep
+                .before("Plan for downtime: %s %s".formatted(downtime, corosync.whyNodesLeaveFirst().orElse("")).strip()))));
+        run(CorosyncChange.LIVE, !corosync.leavesLast() && !corosync.commandsOf(CorosyncChange.LIVE).isEmpty());
         stopAt(Position.BEFORE_JOIN);
         run(CorosyncChange.JOIN, !corosync.joining().isEmpty() && !corosync.joinsStopped());
         stopAt(Position.BEFORE_PUSH);
@@ -58,11 +60,15 @@ final class ManualSteps {
             run(PUSH, true);
         }
         add(at(Moment.AFTER, List.of(ofFenceAddresses)));
+        run(CorosyncChange.LIVE, corosync.leavesLast());
         stopAt(Position.AFTER_PUSH);
         add(at(Moment.AFTER, groups.reversed()));
         addTasks(before, after);
         run(VERIFY, !functions().isEmpty());
-        if (corosync.leavesTieBreakerBehind() && corosync.sbd().isEmpty() && !corosync.joinsStopped()) {
+        if (corosync.contradictsTieBreakerOfPcs()) {
+            add(List.of(ManualStep.after("In the design, set the quorum option auto_tie_breaker to 1, as pcs has done in the cluster.")));
+        }
+        if (corosync.leavesTieBreakerBehind() && corosync.sbd().isEmpty() && (!corosync.joinsStopped() || corosync.leavesLast())) {
             add(List.of(ManualStep.after("When the cluster is next stopped, remove the option that an odd number of nodes does not need: "
                     + StopSteps.CLEAR_TIE_BREAKER)));
         }

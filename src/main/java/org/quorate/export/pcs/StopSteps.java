@@ -38,6 +38,7 @@ record StopSteps(ClusterStop stop, CorosyncChange change) {
                         .before("Add the quorum device, whose certificates contain the new name: pcs " + ShellQuoting.words(words))));
             }
         }
+        NodeNumbering.movingAttributes(stop.edits()).ifPresent(steps::add);
         if (!changesSbdFirst()) {
             steps.addAll(sbdCommands());
         }

@@ -38,9 +38,18 @@ public record Startup(ClusterState state, Assignment assignment) {
         state.problem().cib().attribute("dc-uuid").filter(id -> later.nodes.stream().anyMatch(node -> node.id().equals(id)))
                 .ifPresent(id -> attributes.put("dc-uuid", id));
         Stream<XmlElement> configuration = configured.children().stream().filter(child -> !child.name().equals("status"));
-        Stream<XmlElement> status = StatusWriting.cib(state).children().stream().filter(child -> child.name().equals("status"));
+        Stream<XmlElement> status = StatusWriting.cib(state).children().stream().filter(child -> child.name().equals("status"))
+                .map(old -> new XmlElement(old.name(), old.attributes(), old.children().stream().map(each -> renumbered(each, later))
+                        .toList()));
         return StatusReading.of(new XmlElement("cib", attributes, Stream.concat(configuration, status).toList()),
                 later.agents());
+    }
+
+    /// A state is found by the node's id, but belongs to its name.
+    private static XmlElement renumbered(XmlElement nodeState, SchedulingProblem later) {
+        Map<String, String> attributes = new HashMap<>(nodeState.attributes());
+        nodeState.attribute("uname").flatMap(later::node).ifPresent(node -> attributes.put("id", node.id()));
+        return attributes.equals(nodeState.attributes()) ? nodeState : new XmlElement(nodeState.name(), attributes, nodeState.children());
     }
 
     /// This cluster when it has got another configuration and come to rest again.

@@ -292,9 +292,9 @@ class ManualStepsTest {
         String renumbered = DESIGN.replace("nodeId: 2", "nodeId: 7");
         String withToken = renumbered + "  corosync: {totem: {token: 5000}}\n";
 
-        assertThat(steps(DESIGN, renumbered.replace("/one", "/two"))).hasSize(3).allMatch(step -> step.startsWith(BEFORE));
-        assertThat(steps(DESIGN, withToken)).hasSize(3).allMatch(step -> step.startsWith(AFTER));
-        assertThat(steps(DESIGN, withToken.replace("/one", "/two"))).hasSize(3)
+        assertThat(steps(DESIGN, renumbered.replace("/one", "/two"))).hasSize(4).allMatch(step -> step.startsWith(BEFORE));
+        assertThat(steps(DESIGN, withToken)).hasSize(4).allMatch(step -> step.startsWith(AFTER));
+        assertThat(steps(DESIGN, withToken.replace("/one", "/two"))).hasSize(4)
                 .allMatch(step -> step.startsWith(BETWEEN));
     }
 
