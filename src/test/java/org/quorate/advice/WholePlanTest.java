@@ -65,8 +65,9 @@ class WholePlanTest {
         Design design = draft("../chosen-settings/rooms");
         Plan plan = Advise.goals(design);
 
-        assertThat(slowerRecoveries(design, plan)).noneMatch(topic -> topic.contains("host"));
-        assertThat(plan.remarks()).noneMatch(line -> line.startsWith("Slower afterwards"));
+        assertThat(slowerRecoveries(design, plan)).containsExactly("Recovery time of app (host, network)");
+        assertThat(plan.remarks()).filteredOn(line -> line.startsWith("Slower afterwards"))
+                .containsExactly("Slower afterwards: app needs 5 s more to recover from the failure of host:elm2.");
     }
 
     @Test
@@ -83,7 +84,7 @@ class WholePlanTest {
         Design design = draft("../advice/switch-before-feed");
         Plan plan = Advise.goals(design);
 
-        assertThat(slowerRecoveries(design, plan)).containsExactly("Recovery time of orthanc (crash)");
+        assertThat(slowerRecoveries(design, plan)).containsExactly("Recovery time of orthanc (crash, host)");
         assertThat(plan.remarks()).containsOnlyOnce(
                 "Slower afterwards: orthanc needs 14 s more to recover from the failure of crash:drbd-pacs.");
     }

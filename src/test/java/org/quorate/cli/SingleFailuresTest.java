@@ -86,6 +86,51 @@ class SingleFailuresTest {
     }
 
     @Test
+    void aSlowerFailureDoesNotHideBehindTheSlowestOfItsKind() throws IOException {
+        String fast = saved("fast", shop("10s"));
+        String slow = saved("slow", shop("100s"));
+
+        assertThat(consequences(fast, slow)).containsExactly("info Recovery time of shop (crash)");
+        JsonNode slower = json("diff", fast, slow).at("/consequences/0");
+        assertThat(slower.toString()).contains("12 s if ip crashes", "57 s if ip crashes");
+        assertThat(slower.get("because")).hasToString("[\"resource ip\"]");
+        assertThat(consequences(slow, fast)).isEmpty();
+    }
+
+    @Test
+    void norBehindAnOutageOfItsKind() throws IOException {
+        String fast = saved("fast", shop("10s").operation("web", "monitor", "20s", "on-fail", "stop"));
+        String slow = saved("slow", shop("100s").operation("web", "monitor", "20s", "on-fail", "stop"));
+
+        assertThat(consequences(fast, slow)).containsExactly("info Recovery time of shop (crash)");
+    }
+
+    @Test
+    void aFailureThatDidNotInterruptAServiceIsSlower() throws IOException {
+        String apart = saved("apart", webAndDatabase());
+        String ordered = saved("ordered", webAndDatabase().order("db", "web"));
+
+        assertThat(json("diff", apart, ordered).get("consequences").toString()).contains("web continues if db crashes");
+    }
+
+    @Test
+    void aServiceOnAnotherNodeIsNotSlower() throws IOException {
+        String first = saved("first", cluster().location("web", "node1", "INFINITY").location("web", "node2", "-INFINITY"));
+        String second = saved("second", cluster().location("web", "node2", "INFINITY").location("web", "node1", "-INFINITY"));
+
+        assertThat(consequences(first, second)).noneMatch(each -> each.contains("Recovery time"));
+    }
+
+    private static Designs shop(String intervalOfIp) {
+        return cluster().resource("ip").operation("ip", "monitor", intervalOfIp).operation("web", "monitor", "200s")
+                .group("shop", "ip", "web");
+    }
+
+    private static Designs webAndDatabase() {
+        return cluster().resource("db").operation("db", "monitor", "10s").operation("web", "monitor", "200s");
+    }
+
+    @Test
     void fewerServingInstancesAreWorse() throws IOException {
         String three = saved("three", cluster().clone("webs", "web").meta("webs", "clone-max", "3"));
         String two = saved("two", cluster().clone("webs", "web").meta("webs", "clone-max", "2").location("webs", "node3", "-INFINITY"));

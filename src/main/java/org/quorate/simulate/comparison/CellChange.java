@@ -46,13 +46,6 @@ public record CellChange(Optional<GoalCell> old, GoalCell now) {
                 .map(Downtime::seconds).orElse(Long.MAX_VALUE);
     }
 
-    /// Returns how much longer the worst recovery takes. It is 0 if either design has none, or if the rise is at most a tenth.
-    public long addedSeconds() {
-        long earlier = old.map(CellChange::downtime).orElse(Long.MAX_VALUE);
-        long later = downtime(now);
-        return later == Long.MAX_VALUE || later - earlier <= earlier / 10 ? 0 : later - earlier;
-    }
-
     /// Whether the goal was met, at least on conditions, and is now missed or unknown.
     public boolean breaksPromise() {
         return old.filter(GoalCell::isPromised).isPresent() && now.verdict().isPresent() && !now.isPromised();

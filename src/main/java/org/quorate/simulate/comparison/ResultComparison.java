@@ -148,6 +148,11 @@ public final class ResultComparison {
         return changes;
     }
 
+    /// Returns the comparison of the failures within the [#cells].
+    public TrialComparison trials(GoalMatrix before) {
+        return new TrialComparison(earlier, later, this, before);
+    }
+
     private String laterName(GoalService service) {
         return later.resources().find(service.name()).or(() -> later.topology().find(service.resource().id(), Resource.class))
                 .map(later.resources()::outermost).map(Resource::name).orElse(service.name());

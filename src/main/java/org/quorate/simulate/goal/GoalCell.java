@@ -49,6 +49,11 @@ public record GoalCell(GoalService service, FailureKind kind, Optional<Requireme
         return requirement.filter(Requirement::mustSurvive).isPresent();
     }
 
+    /// Returns the trial to show and the [#trials], which can have another one of the same failure.
+    public List<GoalTrial> allTrials() {
+        return Stream.concat(worst.stream(), trials.stream()).distinct().toList();
+    }
+
     /// Whether some failure leaves the service down.
     public boolean hasOutage() {
         return trials.stream().anyMatch(trial -> trial.effect().isDown());

@@ -12,6 +12,9 @@ import org.quorate.simulate.comparison.Harm;
 import org.quorate.simulate.comparison.HarmChange;
 import org.quorate.simulate.comparison.ResultComparison;
 import org.quorate.simulate.comparison.ScenarioChange;
+import org.quorate.simulate.comparison.TrialChange;
+import org.quorate.simulate.comparison.TrialChange.Aspect;
+import org.quorate.simulate.comparison.TrialComparison;
 import org.quorate.simulate.goal.Assumption;
 import org.quorate.simulate.goal.GoalCell;
 import org.quorate.simulate.goal.GoalGap;
@@ -72,14 +75,16 @@ final class WorseResultPrices {
                 .toList();
     }
 
-    /// Names the required recovery that loses the most time.
+    /// Names the required recovery that loses the most time, of those that take over a tenth longer.
     List<Price> ofSlowerRecovery() {
-        Optional<CellChange> slowest = results.cells(before.goals(), after.goals()).stream()
-                .filter(change -> change.now().requirement().isPresent() && change.addedSeconds() > 0)
-                .max(Comparator.comparingLong(CellChange::addedSeconds));
+        TrialComparison trials = results.trials(before.goals());
+        Optional<TrialChange> slowest = results.cells(before.goals(), after.goals()).stream()
+                .filter(cells -> cells.now().requirement().isPresent())
+                .flatMap(cells -> trials.worse(cells, List.of(Aspect.TIME)).stream())
+                .filter(change -> change.before().isInterrupted() && change.increase() > Aspect.TIME.of(change.before()) / 10)
+                .max(Comparator.comparingLong(TrialChange::increase));
         return slowest.stream().map(change -> new Price(Kind.SLOWER_RECOVERY, "%s needs %d s more to recover from the failure of %s."
-                .formatted(change.now().service().name(), change.addedSeconds(), change.now().worst().orElseThrow().failure().name())))
-                .toList();
+                .formatted(change.now().service().name(), change.increase(), change.trial().failure().name()))).toList();
     }
 
     /// Names a single failure that ends worse, by the order of [Harm]: one with two writers if there is any.
