@@ -121,6 +121,15 @@ class SingleFailuresTest {
         assertThat(consequences(first, second)).noneMatch(each -> each.contains("Recovery time"));
     }
 
+    @Test
+    void aRemoteNodeThatCouldNotStartHasNothingToLose() throws IOException {
+        Path repaired = Path.of("src/test/resources/slips/designs/sbd-disk.yaml");
+        Path stopped = Files.writeString(folder.resolve("stopped.yaml"),
+                Files.readString(repaired).replace("  resources:\n", "  properties: {symmetric-cluster: false}\n  resources:\n"));
+
+        assertThat(consequences(stopped.toString(), repaired.toString())).noneMatch(each -> each.startsWith("warning If"));
+    }
+
     private static Designs shop(String intervalOfIp) {
         return cluster().resource("ip").operation("ip", "monitor", intervalOfIp).operation("web", "monitor", "200s")
                 .group("shop", "ip", "web");

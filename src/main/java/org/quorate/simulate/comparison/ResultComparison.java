@@ -65,8 +65,8 @@ public final class ResultComparison {
         Map<String, Harm> earlierHarms = before().singles(wanted.or(name -> !after().has(name)));
         after().singles(wanted).forEach((name, harm) -> {
             Harm known = earlierHarms.getOrDefault(name, Harm.NONE).renamed(newNodeNames.get());
-            Harm old = known.among(services());
-            Harm now = harm.among(services());
+            Harm old = atStake(known, services());
+            Harm now = atStake(harm, services());
             Harm compared = old.unfenced().isEmpty() ? now : now.withoutNodes(newNodes(now.unfenced()));
             HarmChange change = new HarmChange(known, harm, now, compared.isWorseThan(old));
             boolean isRenamed = !earlierHarms.containsKey(name) && replacesPart(now, earlierHarms);
@@ -77,15 +77,15 @@ public final class ResultComparison {
         return changes;
     }
 
-    /// Whether a single failure ends worse for what runs in the earlier design. Like a stopped service, a remote or guest node that
-    /// cannot start there has nothing to lose.
-    public boolean harmsWhatRan(HarmChange change) {
+    /// Returns the harm to some services, and to the nodes that can lose something. Like a stopped service, a remote or guest node
+    /// that cannot start in the earlier design has nothing to lose.
+    private Harm atStake(Harm harm, Set<String> compared) {
         Set<String> stopped = new HashSet<>();
-        for (String name : change.own().unfenced()) {
+        for (String name : harm.unfenced()) {
             earlier.nodes().find(name).flatMap(node -> earlier.topology().find(node.element(), Resource.class))
                     .filter(provider -> !before().runs(earlier.resources().outermost(provider))).ifPresent(_ -> stopped.add(name));
         }
-        return change.isWorse() && change.own().withoutNodes(stopped).isWorseThan(change.old().among(services()));
+        return harm.among(compared).withoutNodes(stopped);
     }
 
     /// Returns those that only the later design has. They add nothing to a recovery that is already blocked.
@@ -112,9 +112,9 @@ public final class ResultComparison {
 
     private Optional<HarmChange> pair(FailureHarms.Pair pair, Harm allBefore, Harm allAfter) {
         Set<String> compared = comparable(allBefore, allAfter);
-        Harm known = allBefore.among(compared);
+        Harm known = atStake(allBefore, compared);
         Harm old = known.renamed(newNodeNames.get());
-        Harm now = allAfter.among(compared);
+        Harm now = atStake(allAfter, compared);
         Harm worse = after().together(pair, now).without(old);
         if (!worse.isNone() && (now.twoWriters() || !old.twoWriters())) {
             return Optional.of(new HarmChange(allBefore.renamed(newNodeNames.get()), allAfter, worse, true));

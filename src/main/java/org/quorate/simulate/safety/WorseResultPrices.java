@@ -95,7 +95,7 @@ final class WorseResultPrices {
             return List.of(new Price(Kind.ERROR, "Conflicting resources could run on one node after a failover."));
         }
         List<Map.Entry<String, HarmChange>> worse = results.singles(_ -> true).entrySet().stream()
-                .filter(single -> results.harmsWhatRan(single.getValue()))
+                .filter(single -> single.getValue().isWorse())
                 .sorted(Comparator.comparing(single -> !single.getValue().added().twoWriters())).toList();
         ResultComparison sinceStart = new ResultComparison(start.facts(), after.facts());
         for (Map.Entry<String, HarmChange> single : worse) {
