@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.corosync.PcsDefaults;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.change.CorosyncValues;
@@ -119,7 +120,13 @@ public final class CorosyncChange {
     public List<Outage> outages() {
         return stops.stream().map(stop -> new Outage(stop.reasons(), stop.function().isPresent() && keepsResourcesRunning()
                 ? "Maintenance mode keeps the resources running, unmonitored."
-                : "All resources stop, unless they are unmanaged or in maintenance.")).toList();
+                : "All resources stop, unless they are unmanaged or in maintenance." + stopOfGuests())).toList();
+    }
+
+    /// The maintenance of a guest node applies to the resources in it, but not to its VM, which runs on another node.
+    private String stopOfGuests() {
+        return before.nodes().of(Node.Kind.GUEST).findAny().isEmpty() ? ""
+                : " The VM of a guest node stops with all its services, even if they or the guest node are in maintenance.";
     }
 
     /// Returns the risks that a stop has apart from the interruption, a sentence or two each.

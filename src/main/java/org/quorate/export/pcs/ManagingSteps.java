@@ -40,15 +40,35 @@ final class ManagingSteps {
                 end(setting, what.formatted(owner.name()) + " after the removal");
             } else if (!leaving.isEmpty() && owner.kind() == SettingOwner.Kind.CLUSTER) {
                 end(setting, "End maintenance mode, so that resources can leave " + nodes);
-            } else if (!leaving.isEmpty() && owner.kind() == SettingOwner.Kind.RESOURCE) {
-                Optional<Boolean> leaves = FoundState.of(facts).map(found -> runsOn(owner.name(), leaving, facts, found.placement()));
-                if (leaves.isEmpty()) {
-                    steps.add(ManualStep.before("If pcs status shows %s on %s, let Pacemaker manage it, so that it can leave: %s"
-                            .formatted(owner.name(), nodes, setting.command())));
-                } else if (leaves.get()) {
-                    end(setting, "Let Pacemaker manage %s, so that it can leave %s".formatted(owner.name(), nodes));
-                }
+            } else if (!leaving.isEmpty()) {
+                held(owner, facts).ifPresent(resource -> endIfOn(leaving, resource, setting, facts));
             }
+        }
+    }
+
+    /// Returns the resource that must not move while a setting lasts. The VM of a guest node would take the unmanaged services along.
+    private static Optional<String> held(SettingOwner owner, Facts facts) {
+        if (owner.kind() == SettingOwner.Kind.RESOURCE) {
+            return Optional.of(owner.name());
+        }
+        return facts.topology().all(Primitive.class).filter(vm -> vm.guestNode().equals(Optional.of(owner.name()))).map(Primitive::name)
+                .findFirst();
+    }
+
+    /// Without a status, the administrator must look where the resource runs.
+    private void endIfOn(List<String> leaving, String resource, OperatorSettings.Unmanaged setting, Facts facts) {
+        String nodes = Names.listed(leaving, leaving.size());
+        boolean isOfNode = setting.owner().kind() == SettingOwner.Kind.NODE;
+        String owner = setting.owner().name();
+        Optional<Boolean> leaves = FoundState.of(facts).map(found -> runsOn(resource, leaving, facts, found.placement()));
+        if (leaves.isEmpty()) {
+            String remedy = isOfNode ? "end the maintenance of %s, so that the VM".formatted(owner) : "let Pacemaker manage it, so that it";
+            steps.add(ManualStep.before("If pcs status shows %s on %s, %s can leave: %s".formatted(resource, nodes, remedy, setting
+                    .command())));
+        } else if (leaves.get()) {
+            String form = isOfNode ? "End the maintenance of %s, so that its VM can leave %s"
+                    : "Let Pacemaker manage %s, so that it can leave %s";
+            end(setting, form.formatted(owner, nodes));
         }
     }
 

@@ -8,6 +8,7 @@ import org.quorate.export.pcs.command.ShellQuoting;
 import org.quorate.model.Primitive;
 import org.quorate.model.Topology;
 import org.quorate.text.DataFile;
+import org.quorate.text.Groups;
 import org.quorate.text.Names;
 
 /// The work around a stop in which the cluster gets a new name. Pacemaker and shared storage keep copies of the old one.
@@ -30,9 +31,15 @@ final class RenameSteps {
         boolean appliesTo(Primitive resource) {
             return resource.agent().type().equals(agent) && resource.parameter(parameter).filter(value::equalsIgnoreCase).isPresent();
         }
+
+        /// A resource that does not name its storage shares it with no other.
+        Object storageOf(Primitive resource) {
+            return resource.parameter(storage).map(Object.class::cast).orElse(resource.id());
+        }
     }
 
-    private record Storage(Primitive resource, Usage usage) {
+    /// @param resources all that use it, such as those of the logical volumes of one volume group
+    private record Storage(List<Primitive> resources, Usage usage) {
     }
 
     private final String name;
@@ -42,12 +49,13 @@ final class RenameSteps {
     RenameSteps(Topology running, String name) {
         this.name = name;
         for (Usage usage : USAGES) {
-            running.all(Primitive.class).filter(usage::appliesTo).forEach(resource -> storage.add(new Storage(resource, usage)));
+            List<Primitive> users = running.all(Primitive.class).filter(usage::appliesTo).toList();
+            Groups.of(users, usage::storageOf).forEach(resources -> storage.add(new Storage(resources, usage)));
         }
     }
 
     Optional<String> risk() {
-        List<String> resources = storage.stream().map(each -> each.resource().name()).toList();
+        List<String> resources = storage.stream().flatMap(each -> each.resources().stream()).map(Primitive::name).toList();
         return resources.isEmpty() ? Optional.empty()
                 : Optional.of(
                         "The storage of %s records the cluster's name, and cannot be used until the manual steps have changed it there."
@@ -58,7 +66,7 @@ final class RenameSteps {
     List<ManualStep> beforeStop() {
         List<ManualStep> steps = new ArrayList<>();
         for (Storage each : storage) {
-            steps.add(switched(each, "Stop %s, whose storage records the cluster's name: pcs resource disable %s --wait"));
+            steps.addAll(switched(each.resources(), "Stop %s, whose storage records the cluster's name: pcs resource disable %s --wait"));
             if (each.usage().isBefore()) {
                 steps.add(work(each));
             }
@@ -74,20 +82,23 @@ final class RenameSteps {
             if (!each.usage().isBefore()) {
                 steps.add(work(each));
             }
-            steps.add(switched(each, "Start %s again: pcs resource enable %s --wait"));
+            steps.addAll(switched(each.resources().reversed(), "Start %s again: pcs resource enable %s --wait"));
         }
         return steps;
     }
 
-    private static ManualStep switched(Storage storage, String form) {
-        Primitive resource = storage.resource();
-        return ManualStep.before(form.formatted(resource.name(), ShellQuoting.word(resource.name()))).about(resource.id());
+    private static List<ManualStep> switched(List<Primitive> resources, String form) {
+        return resources.stream()
+                .map(resource -> ManualStep.before(form.formatted(resource.name(), ShellQuoting.word(resource.name()))).about(resource
+                        .id()))
+                .toList();
     }
 
     private ManualStep work(Storage storage) {
-        String place = storage.resource().parameter(storage.usage().storage()).map(ShellQuoting::word).orElse("STORAGE");
+        Primitive resource = storage.resources().getFirst();
+        String place = resource.parameter(storage.usage().storage()).map(ShellQuoting::word).orElse("STORAGE");
         List<String> pieces = Stream.of(storage.usage().work().split("STORAGE", -1))
                 .map(piece -> piece.replace("NEW-NAME", ShellQuoting.word(name))).toList();
-        return ManualStep.before(String.join(place, pieces)).about(storage.resource().id());
+        return ManualStep.before(String.join(place, pieces)).about(resource.id());
     }
 }

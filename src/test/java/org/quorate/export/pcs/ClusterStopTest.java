@@ -32,6 +32,7 @@ class ClusterStopTest {
                 - {primitive: fs, agent: "ocf:heartbeat:Filesystem", parameters: {device: /dev/data/a b, directory: /srv, fstype: gfs2}}
             """;
     private static final String REMOTE = "  resources: [{primitive: dock, agent: 'ocf:pacemaker:remote'}]\n";
+    private static final String GUEST = "  resources: [{primitive: vm, agent: 'ocf:heartbeat:VirtualDomain', meta: {remote-node: hut}}]\n";
 
     private static Design design(String name, int nodes, String more) throws UnusableFileException {
         return DesignText.parse("design.yaml", """
@@ -131,6 +132,26 @@ class ClusterStopTest {
         assertThat(risks(before, after)).anyMatch(risk -> risk.contains("storage of fs and lv"));
         assertThat(steps(before, after)).containsSubsequence("disable fs", "locktable=beech:FS-NAME '/dev/data/a b'", "disable lv",
                 "stop --all", "start --all", "--lock-type dlm data", "enable lv", "enable fs");
+    }
+
+    @Test
+    void aVolumeGroupGetsTheNameOnceBeforeItsVolumesStart() throws UnusableFileException {
+        String volumes = """
+                  resources:
+                    - defaults: {agent: "ocf:heartbeat:LVM-activate"}
+                    - {primitive: lv1, parameters: {vgname: data, lvname: one, vg_access_mode: lvmlockd}}
+                    - {primitive: other, parameters: {vgname: logs, vg_access_mode: lvmlockd}}
+                    - {primitive: lv2, parameters: {vgname: data, lvname: two, vg_access_mode: lvmlockd}}
+                """;
+
+        assertThat(steps(design("ash", 3, volumes), design("beech", 3, volumes))).containsOnlyOnce("--lock-type dlm data")
+                .containsSubsequence("--lock-type dlm logs", "enable other", "--lock-type dlm data", "enable lv2", "enable lv1");
+    }
+
+    @Test
+    void maintenanceOfAGuestNodeIsNotPromisedToKeepItsServices() throws UnusableFileException {
+        assertThat(risks(design("ash", 3, GUEST), design("beech", 3, GUEST))).anyMatch(risk -> risk.contains("VM of a guest node stops"));
+        assertThat(risks(design("ash", 3, REMOTE), design("beech", 3, REMOTE))).noneMatch(risk -> risk.contains("guest node"));
     }
 
     @Test
