@@ -7,11 +7,15 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.effective.Observed;
+import org.quorate.analysis.nodes.Node;
 import org.quorate.analysis.work.Lazy;
 import org.quorate.export.change.HardwareMatch;
 import org.quorate.export.change.ObjectChange;
+import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
 import org.quorate.rules.Checker;
+import org.quorate.simulate.StartState;
+import org.quorate.simulate.Status;
 import org.quorate.simulate.comparison.FailureHarms;
 
 /// The two sides of a comparison as the rules and the scheduler see them. It also judges variants of them in the same way.
@@ -25,6 +29,9 @@ final class ComparedDesigns {
     private final Facts earlier;
     private final Facts later;
     private final Lazy<HardwareMatch> hardware;
+    private final Lazy<Design> renamed = new Lazy<>(() -> replacements().renamed(applied().before()));
+    /// The facts of the later design, in the state from which its failures begin.
+    private final Lazy<Facts> settled = new Lazy<>(() -> facts(applied().after(), known(), statusFor(applied().after())));
     private final Lazy<Verdicts> old;
     private final Lazy<Verdicts> now;
     private final Lazy<GoalComparison> goals = new Lazy<>(() -> new GoalComparison(old().check(), now().check()));
@@ -38,17 +45,16 @@ final class ComparedDesigns {
         replacements = new Lazy<>(() -> new Replacements(earlier, later, changes));
         hardware = new Lazy<>(() -> new HardwareMatch(applied.before().topology(), applied.after().topology()));
         old = new Lazy<>(() -> verdicts(aligned().before(), facts(aligned().before()), Scope.everything(List.of())));
-        now = new Lazy<>(() -> verdicts(applied.after(), usesStatus() ? later : later.withoutStatus(), Scope.everything(List.of())));
+        now = new Lazy<>(() -> verdicts(applied.after(), settled.get(), Scope.everything(List.of())));
     }
 
     /// A new name breaks the scheduler's ties differently, which is neither better nor worse. So the earlier design is judged with the
     /// new names, unless they cause or hide a kind of finding.
     private Alignment withNewNames() {
-        Design renamed = replacements().renamed(applied.before());
-        if (renamed.equals(applied.before())) {
+        if (!hasRenames()) {
             return applied;
         }
-        Alignment candidate = applied.from(renamed);
+        Alignment candidate = applied.from(renamed.get());
         return kindsOfFindings(candidate.before()).equals(kindsOfFindings(applied.before())) ? candidate : applied;
     }
 
@@ -57,9 +63,24 @@ final class ComparedDesigns {
                 .<List<?>>map(finding -> List.of(finding.rule(), finding.severity())).collect(Collectors.toSet());
     }
 
-    /// A status has the old names, so designs with the new names are judged after a fresh start.
-    private boolean usesStatus() {
-        return status.isPresent() && aligned().equals(applied);
+    private boolean hasRenames() {
+        return !renamed.get().equals(applied.before());
+    }
+
+    /// The status describes the earlier design. It lacks the nodes that a variant adds, which will have joined. It also has the old names,
+    /// so after a rename every design is judged after a fresh start.
+    private Optional<Observed> statusFor(Design variant) {
+        if (status.isEmpty() || hasRenames()) {
+            return Optional.empty();
+        }
+        if (!StartState.of(earlier).isImported()) {
+            // The status could be healthy for a design without the failed node. All must begin alike.
+            return status.filter(_ -> variant.topology().equals(applied.before().topology()));
+        }
+        List<String> members = earlier.nodes().clusterNodes().stream().map(Node::name).toList();
+        List<String> added = variant.topology().all(ClusterNode.class).map(ClusterNode::name).filter(name -> !members.contains(name))
+                .toList();
+        return status.map(each -> each instanceof Status found && !added.isEmpty() ? found.rejoined(added) : each);
     }
 
     /// Returns the two designs as they are judged.
@@ -102,7 +123,7 @@ final class ComparedDesigns {
 
     /// A design with some differences taken back can be one of the two sides.
     Facts facts(Design variant) {
-        return facts(variant, known(), usesStatus() ? status : Optional.empty());
+        return facts(variant, known().and(new KnownFacts(List.of(settled.get()))), statusFor(variant));
     }
 
     /// The same for a variant of the [#applied] designs, which always has the status.
