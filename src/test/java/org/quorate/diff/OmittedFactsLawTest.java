@@ -124,6 +124,24 @@ class OmittedFactsLawTest {
     }
 
     @Test
+    void lessConfigurationOmitsNoFact(@TempDir Path folder) throws IOException {
+        String cib = """
+                <cib validate-with="pacemaker-3.9"><configuration><crm_config/><nodes><node id="1" uname="n1"/></nodes><resources>
+                <primitive id="a" class="lsb" type="a"/><primitive id="b" class="lsb" type="b"/>
+                <bundle id="web"><podman image="web"/><network control-port="3121">%s</network></bundle>
+                </resources><constraints>%s<rsc_location id="of-b" rsc="b">%s</rsc_location></constraints></configuration></cib>""";
+        String port = "<port-mapping id='http' port='80'/>";
+        String rule = "<rule id='r' score='5'><expression id='e' attribute='site' operation='defined'/></rule>";
+        String owner = "<rsc_location id='of-a' rsc='a'>%s</rsc_location>".formatted(rule);
+        String shared = "<rule id-ref='r'/>";
+        Path before = Files.writeString(folder.resolve("before.xml"), cib.formatted(port, owner, shared));
+
+        for (String after : List.of(cib.formatted(port, "", rule), cib.formatted("", owner, shared))) {
+            assertThat(Answer.typing(after, "diff", before.toString(), "-").out()).contains("1 to change").doesNotContain("omits data");
+        }
+    }
+
+    @Test
     void askingForLessResolvesNothing() throws UnusableFileException {
         String plain = WEAK.replaceAll("goals: .*", "") + "  properties: {cluster-delay: 70s}\n";
         String slow = WEAK.replace("[host, rack, power, network, storage]", "[crash], within: 1");

@@ -53,7 +53,8 @@ public final class ErasedFacts {
             List.of(ManagementController.class, "port"), "sharedPort", List.of(VirtualMachine.class, "host"), "zone",
             List.of(VirtualMachine.class, "zone"), "host");
     /// The components of cluster objects that only describe them. All components of hardware do.
-    private static final Set<String> DESCRIPTIVE = Set.of("machine", "place", "times", "network");
+    private static final Map<Class<?>, Set<String>> DESCRIPTIVE = Map.of(ClusterNode.class, Set.of("machine"), Primitive.class,
+            Set.of("machine", "times"), QuorumDevice.class, Set.of("place"), Corosync.Link.class, Set.of("network"));
 
     private ErasedFacts() {
     }
@@ -76,18 +77,21 @@ public final class ErasedFacts {
         Corosync corosync = after.cluster().corosync();
         List<Corosync.Link> links = new ArrayList<>(corosync.links());
         for (Corosync.Link old : before.cluster().corosync().links()) {
-            links.replaceAll(link -> link.number() == old.number() ? filled(old, link, DESCRIPTIVE::contains) : link);
+            links.replaceAll(link -> link.number() == old.number() ? filled(old, link, name -> isFact(old, name)) : link);
         }
         return after.withElements(elements).withCluster(after.cluster().withCorosync(corosync.withLinks(links)));
     }
 
     private static Element restored(Element earlier, Element later, Topology before) {
-        Predicate<String> isFact = name -> earlier instanceof PhysicalElement || DESCRIPTIVE.contains(name);
-        Record result = filled((Record) earlier, (Record) later, isFact);
+        Record result = filled((Record) earlier, (Record) later, name -> isFact(earlier, name));
         if (PlaceTree.place(later).filter(surroundings(earlier, before)::contains).isPresent()) {
             result = Components.map(result, (name, value) -> PLACES.contains(name) ? Components.get((Record) earlier, name) : value);
         }
         return (Element) result;
+    }
+
+    private static boolean isFact(Object owner, String component) {
+        return owner instanceof PhysicalElement || DESCRIPTIVE.getOrDefault(owner.getClass(), Set.of()).contains(component);
     }
 
     /// Whether a machine has left the cluster with its node or resource.
