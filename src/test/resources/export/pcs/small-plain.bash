@@ -101,7 +101,7 @@ fill_secrets() {
     for secret in "${@:2}"; do
         variable=${secret#*=}
         [[ $xml == *"QUORATE-SECRET(${secret%=*})"* ]] || continue
-        [[ -n ${!variable-} ]] || {
+        [[ -n ${!variable-} && ${!variable} != *'QUORATE-SECRET('* ]] || {
             echo "Set the secret, and try again:  read -rs $variable; export $variable" >&2
             return 1
         }

@@ -27,6 +27,7 @@ import org.quorate.export.SlidePicture;
 import org.quorate.export.TaskNotice;
 import org.quorate.export.UnknownParts;
 import org.quorate.export.cib.PacemakerTarget;
+import org.quorate.export.deployment.Loader;
 import org.quorate.export.flows.FirewallExporter;
 import org.quorate.export.flows.FlowsExporter;
 import org.quorate.export.formats.Exporters;
@@ -69,6 +70,7 @@ final class ExportCommand implements Callable<Integer> {
     private static final List<String> WITHOUT_VALUES = List.of("svg", "drawio", "flows", "firewall");
     private static final String PNG = "png";
     private static final String PDF = "pdf";
+    private static final String LOADER = "loader";
     private static final String CSV = "csv";
     private static final String XLSX = "xlsx";
 
@@ -80,6 +82,7 @@ final class ExportCommand implements Callable<Integer> {
 
     @Option(names = "--format", required = true, description = "One of: pcs, cib, crmsh, ansible, corosync, svg, png, pdf, drawio, report, csv (the host table), "
             + "xlsx (hosts and VMs), hosts (a script that checks and prepares each machine), "
+            + "loader (load.py, which loads a crmsh export with its secrets), "
             + "firewall (rules for the network team), flows (a row for each connection). Both are CSV, or a workbook with -o FILE.xlsx. "
             + "A report is HTML, or PDF with -o FILE.pdf.")
     private String format = "";
@@ -182,6 +185,10 @@ final class ExportCommand implements Callable<Integer> {
         if (format.equals(CSV) || format.equals(XLSX)) {
             return hostTable();
         }
+        if (format.equals(LOADER)) {
+            files.outputs(Passwords.NONE).export(output == null ? DesignFiles.STANDARD : output, Loader.text(), true);
+            return ExitCode.FINE;
+        }
         if (format.equals(PNG) || format.equals(PDF)) {
             return picture();
         }
@@ -239,7 +246,7 @@ final class ExportCommand implements Callable<Integer> {
 
     /// The words behind `--format`.
     static List<String> formats() {
-        return Stream.concat(Exporters.all().stream().map(Exporter::format), Stream.of(PNG, PDF, REPORT, CSV, XLSX)).toList();
+        return Stream.concat(Exporters.all().stream().map(Exporter::format), Stream.of(PNG, PDF, REPORT, CSV, XLSX, LOADER)).toList();
     }
 
     private DesignFiles.Named read() throws Refusal, IOException, UnusableFileException {

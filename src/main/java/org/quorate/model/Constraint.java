@@ -7,9 +7,12 @@ import java.util.function.UnaryOperator;
 public sealed interface Constraint extends ClusterElement permits LocationConstraint, ColocationConstraint,
         ColocationSetConstraint, OrderConstraint, OrderSetConstraint, TicketConstraint {
 
+    /// Begins the name of a ban or move.
+    String COMMAND_PREFIX = "cli-";
+
     /// Whether `pcs resource move` or `ban`, or one of their like, has left it behind.
     default boolean isLeftByCommand() {
-        return name().startsWith("cli-");
+        return name().startsWith(COMMAND_PREFIX);
     }
 
     /// The names of resources, templates and tags that it speaks of, in their order; a pattern is no name.

@@ -151,7 +151,8 @@ class ReleasedFilesTest {
 
         String exported = CommandsTest.run("export", design.toString(), "--format", "cib").out();
 
-        assertThat(exported.substring(exported.indexOf("<cib "))).as("the CIB below any warnings").isEqualTo(Files.readString(cib));
+        String withoutComments = exported.substring(exported.indexOf("<cib "), exported.indexOf("</cib>") + "</cib>\n".length());
+        assertThat(withoutComments).isEqualTo(Files.readString(cib));
     }
 
     @ParameterizedTest

@@ -110,7 +110,8 @@ class DialectsInTheDocsTest {
     private static String said(Part part, String format) {
         ExportOptions options = format.equals("pcs") ? ExportOptions.DEFAULT.withStyle("plain") : ExportOptions.DEFAULT;
         String text = Exporters.named(format).orElseThrow().export(part.design().design(), options).text();
-        List<String> lines = text.lines().filter(line -> !line.startsWith("#")).toList();
+        String withoutChecks = text.replaceFirst("(?s)\n  pre_tasks:.*?\n  (roles|tasks):", "");
+        List<String> lines = withoutChecks.lines().filter(line -> !line.startsWith("#")).toList();
         List<String> marks = List.of(part.mark().split("\\|"));
         String statement = "";
         boolean task = false;

@@ -58,8 +58,8 @@ public final class AnsibleExporter implements Exporter {
         Adapted adapted = Adapted.of(InitialDefaults.addedTo(stored.asSecrets(design), options), options.target());
         PcsVersion version = adapted.version();
         Topology topology = RunTime.without(adapted.design().topology());
-        PcsPlan plan = new PcsPlanner(topology, CibElements.of(adapted.design().withTopology(topology), ExportOptions.DEFAULT), version)
-                .plan(adapted.leftOut(), SetupWords::setupForRole);
+        CibElements cib = CibElements.of(adapted.design().withTopology(topology), ExportOptions.DEFAULT);
+        PcsPlan plan = new PcsPlanner(topology, cib, version).plan(adapted.leftOut(), SetupWords::setupForRole);
         Facts facts = Facts.of(topology);
         List<Join> joins = Join.all(facts);
         RoleVariables variables = new RoleVariables(topology, plan, joins, stored);
@@ -85,12 +85,15 @@ public final class AnsibleExporter implements Exporter {
         if (topology.all(Primitive.class).anyMatch(primitive -> !facts.agent(primitive).words(Verb.CLOUD).isEmpty())) {
             text.entry("    ", "ha_cluster_install_cloud_agents", true);
         }
-        variables.configuration().forEach((name, value) -> text.entry("    ", name, value));
+        Map<String, String> temporary = WatchdogTimeout.temporaryProperties(topology.cluster());
+        variables.configuration(temporary).forEach((name, value) -> text.entry("    ", name, value));
         List<Object> before = new ArrayList<>(limits.checks());
         before.add(Join.taskBeforeRole());
         if (setsWatchdogTimeout) {
             before.add(WatchdogTimeout.taskBeforeRole());
         }
+        before.add(new ClusterInUse(topology, cib.root(), rest).taskBeforeRole());
+        RoleLimits.secretsCheck(text.variablesToSupply()).ifPresent(before::add);
         sbd.ifPresent(settings -> before.addAll(settings.tasksBeforeRole()));
         text.entry("  ", "pre_tasks", before);
         if (setsWatchdogTimeout) {

@@ -21,6 +21,8 @@ import org.quorate.export.pcs.command.Secrets;
 import org.quorate.export.pcs.command.ShellQuoting;
 import org.quorate.export.pcs.command.Spelling;
 import org.quorate.export.pcs.command.Step;
+import org.quorate.importing.ansible.HaClusterVariables;
+import org.quorate.model.Cluster;
 import org.quorate.model.ElementId;
 import org.quorate.model.Value;
 
@@ -30,11 +32,19 @@ import org.quorate.model.Value;
 record CibTasks(Facts facts, List<Part> rest, List<Join> joins, PcsVersion version, StoredPasswords stored) {
     private static final String GUEST_OPTION = "CIB_file=work.xml crm_resource --resource=%s --meta %s";
 
-    /// The watchdog timeout comes first and alone, so that no failure of another task leaves watchdog fencing off.
+    /// The watchdog timeout comes first, so that no failure of another task leaves watchdog fencing off.
+    /// Other properties come with it, because the order of their sets counts.
     List<Object> tasks() {
         List<Object> tasks = new ArrayList<>();
-        task("Set the watchdog timeout", parts(WatchdogTimeout::isSetBy), List.of()).ifPresent(tasks::add);
-        task("Add settings that the role does not support", parts(step -> !WatchdogTimeout.isSetBy(step) && stage(step) == 0),
+        boolean setsTimeout = !parts(WatchdogTimeout::isSetBy).isEmpty();
+        Predicate<Step> isFirst = step -> setsTimeout && WatchdogTimeout.addsProperties(step);
+        Cluster cluster = facts.topology().cluster();
+        task("Set the watchdog timeout", parts(isFirst), WatchdogTimeout.release(cluster)).ifPresent(task -> {
+            task.put("vars", Map.of(HaClusterVariables.TEMPORARY_PROPERTIES,
+                    List.copyOf(WatchdogTimeout.temporaryProperties(cluster).keySet())));
+            tasks.add(task);
+        });
+        task("Add settings that the role does not support", parts(step -> !isFirst.test(step) && stage(step) == 0),
                 guestOptions(0)).ifPresent(tasks::add);
         for (int stage : IntStream.rangeClosed(1, joins.size()).toArray()) {
             tasks.add(joins.get(stage - 1).check(facts));
@@ -86,7 +96,7 @@ record CibTasks(Facts facts, List<Part> rest, List<Join> joins, PcsVersion versi
                 .filter(part -> !part.steps().isEmpty()).toList();
     }
 
-    private Optional<Object> task(String name, List<Part> parts, List<String> lastCommands) {
+    private Optional<Map<String, Object>> task(String name, List<Part> parts, List<String> lastCommands) {
         if (parts.isEmpty() && lastCommands.isEmpty()) {
             return Optional.empty();
         }

@@ -33,23 +33,23 @@ record PlaybookHeader(Facts facts, PcsPlan plan, List<Part> rest, boolean setsWa
         List<String> sentences = new ArrayList<>(List.of(
                 "The role erases each resource, constraint, property, default, node attribute, fencing level, tag, alert and ACL that this "
                         + "playbook does not list.",
-                "That includes standby, maintenance mode, bans and disabled resources, so services can start or move.",
+                "The play stops before any change if that would end standby, maintenance mode, a ban, or another setting of an operator.",
                 "The role replaces corosync.conf and the SBD settings. If they change, it restarts the whole cluster."));
         if (!initialDefaults.isEmpty()) {
             sentences.add("The role also erases the distribution's resource defaults, so the playbook sets them again: "
                     + initialDefaults.stream().map(pair -> pair.name() + "=" + pair.text().orElse("")).collect(Collectors.joining(", ")));
         }
         if (setsWatchdogTimeout) {
-            sentences.add("Watchdog fencing is off while the role runs. The playbook sets " + WatchdogTimeout.PROPERTY
-                    + " again, also if the role fails."
-                    + " If you interrupt the play, watchdog fencing stays off until you run the play again.");
+            sentences.add("The role disables watchdog fencing, so the play refuses a cluster with running services. "
+                    + "New services stay stopped until it has set " + WatchdogTimeout.PROPERTY + ". Run an interrupted play again.");
         }
         List<String> added = rest.stream().filter(part -> !part.steps().stream().allMatch(WatchdogTimeout::isSetBy)).map(Part::title)
                 .distinct().toList();
         if (!added.isEmpty()) {
             sentences.add("The role has no variables for some or all of these, so a task after the role adds them: "
                     + String.join("; ", added) + ".");
-            sentences.add("Each run of the role briefly removes what that task adds, which can stop or move resources.");
+            sentences.add("Each run of the role briefly removes what that task adds. "
+                    + "For resources and constraints, the play therefore refuses a cluster with running services.");
         }
         sentences.add("The role fails on a cluster that has remote or guest nodes, so the play stops there before any change."
                 + (facts.remotes().isEmpty() ? "" : " Make later changes with the pcs export."));

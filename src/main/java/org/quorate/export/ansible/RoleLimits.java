@@ -96,6 +96,14 @@ record RoleLimits(Facts facts, PcsPlan plan) {
         return checks;
     }
 
+    /// The role would notice a missing secret only after it has changed the cluster, and a placeholder never.
+    static Optional<Map<String, Object>> secretsCheck(List<String> variables) {
+        List<String> conditions = variables.stream()
+                .map("%1$s | d('', true) | string | length > 0 and 'QUORATE-SECRET' not in %1$s | string"::formatted).toList();
+        return variables.isEmpty() ? Optional.empty()
+                : Optional.of(check("Check the secrets", conditions, "Nothing was changed: a secret has no value. Set its variable."));
+    }
+
     private Map<String, Object> inventoryCheck() {
         List<String> names = plan.nodes().stream().map(Member::name).toList();
         Map<String, Object> check = check("Check the inventory",

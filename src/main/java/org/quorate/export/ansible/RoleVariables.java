@@ -141,9 +141,15 @@ final class RoleVariables {
     }
 
     /// The cluster's resources and all that refers to them.
-    Map<String, Object> configuration() {
+    ///
+    /// @param temporary properties that replace those of the design until a later task
+    Map<String, Object> configuration(Map<String, String> temporary) {
         Map<String, Object> variables = new LinkedHashMap<>();
-        List<String> properties = part("crm_config").flatMap(words -> words.stream().skip(2)).toList();
+        List<String> properties = new ArrayList<>(part("crm_config").flatMap(words -> words.stream().skip(2)).toList());
+        temporary.forEach((name, value) -> {
+            properties.removeIf(word -> word.startsWith(name + "="));
+            properties.add(name + "=" + value);
+        });
         variables.put("ha_cluster_cluster_properties", properties.isEmpty() ? List.of() : List.of(map("attrs", pairs(properties))));
         variables.put("ha_cluster_resource_defaults", map("meta_attrs", defaults(topology.cluster().resourceDefaults(), "rsc_defaults")));
         variables.put("ha_cluster_resource_operation_defaults",

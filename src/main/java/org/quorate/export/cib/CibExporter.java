@@ -28,6 +28,22 @@ import org.quorate.model.edit.References;
 /// [org.quorate.cib.SecretPlaceholder]. With a target, what that does not know is written in its words or left out, and said.
 public final class CibExporter implements Exporter {
 
+    private final boolean wholeCibHasCommand;
+
+    /// For programs: only a fragment ends with the command that applies it.
+    public CibExporter() {
+        this(false);
+    }
+
+    private CibExporter(boolean wholeCibHasCommand) {
+        this.wholeCibHasCommand = wholeCibHasCommand;
+    }
+
+    /// For administrators: each file ends with the command that applies it.
+    public static CibExporter withCommand() {
+        return new CibExporter(true);
+    }
+
     @Override
     public String format() {
         return "cib";
@@ -61,8 +77,12 @@ public final class CibExporter implements Exporter {
                 .forEach(id -> leftOut.add(notWritten(design, id)));
         leftOut.addAll(SelectionGaps.of(design.topology(), options.select(), written));
         ExportResult result = new ExportResult(text, leftOut, origins);
-        return (options.isPartial() ? Fragment.withInstructions(result, cib, design, options) : result)
-                .withHeader(WatchdogNotice.unchecked(design.topology(), options).stream().map(XmlText::comment).toList());
+        if (options.isPartial()) {
+            result = Instructions.forFragment(result, cib, design, options);
+        } else if (wholeCibHasCommand) {
+            result = Instructions.forWholeCib(result, cib);
+        }
+        return result.withHeader(WatchdogNotice.unchecked(design.topology(), options).stream().map(XmlText::comment).toList());
     }
 
     private static LeftOut notWritten(Design design, ElementId id) {

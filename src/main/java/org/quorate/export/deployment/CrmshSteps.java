@@ -15,7 +15,6 @@ import org.quorate.model.Bundle;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.QuorumDevice;
 import org.quorate.model.Topology;
-import org.quorate.text.DataFile;
 import org.quorate.text.Folds;
 
 /// Lists the steps that replace the pcs script for a cluster that crmsh manages. They avoid `crm cluster init`, which writes its own
@@ -25,7 +24,6 @@ import org.quorate.text.Folds;
 record CrmshSteps(Topology topology, MachineGroup machines, DeploymentFiles files) {
 
     private static final String COROSYNC_FILE = "corosync.conf";
-    private static final String LOADER = "load.py";
     private static final String PACEMAKER_KEY = "/etc/pacemaker/authkey";
     private static final String SEND_PACEMAKER_KEY = send(PACEMAKER_KEY, "-m 0400 -o hacluster -g haclient", PACEMAKER_KEY);
 
@@ -110,21 +108,20 @@ record CrmshSteps(Topology topology, MachineGroup machines, DeploymentFiles file
         files.add(file, files.export("crmsh", stage.design()));
         BesideTheCib.of(topology).forEach(files::markSupplied);
         Secrets secrets = stage.secrets();
-        List<String> notes = new ArrayList<>(List.of("crmsh shows no plan, and replaces objects that already exist."));
+        List<String> notes = new ArrayList<>(
+                List.of(Loader.FILE + " shows no plan. It replaces objects that already exist, but keeps the settings of operators."));
         SbdFacts sbd = Facts.of(stage.design().topology()).sbd();
         if (sbd.waits()) {
             notes.add("crmsh accepts %s only if sbd runs on this node, and its file sets SBD_WATCHDOG_TIMEOUT to at most half that value."
                     .formatted(sbd.option()));
         }
-        String command = "crm configure load update " + file;
+        files.add(Loader.FILE, Loader.text());
         if (!secrets.names().isEmpty()) {
-            files.add(LOADER, DataFile.text(CrmshSteps.class, "/export/deployment/" + LOADER));
             files.markSupplied(SecretPlaceholder.omitted(List.copyOf(secrets.variables().keySet())));
-            notes.add("%s runs crm configure load update with these secrets in place, and asks for them unless they are set: %s."
-                    .formatted(LOADER, Folds.names(secrets.names(), ", ")));
-            command = secrets.variables().entrySet().stream().map(secret -> secret.getKey() + "=" + secret.getValue())
-                    .collect(Collectors.joining(" ", "python3 " + LOADER + " " + file + " ", ""));
+            notes.add("%s asks for these secrets unless they are set: %s.".formatted(Loader.FILE, Folds.names(secrets.names(), ", ")));
         }
+        String command = secrets.assignments().stream().map(" "::concat)
+                .collect(Collectors.joining("", "python3 " + Loader.FILE + " " + file, ""));
         return new DeploymentStep(stage.title("Load the configuration"), machines.onFirstClusterNode(), notes, List.of(command));
     }
 }

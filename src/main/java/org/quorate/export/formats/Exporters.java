@@ -19,7 +19,8 @@ import org.quorate.export.svg.SvgExporter;
 /// All exporters.
 public final class Exporters {
 
-    private static final List<Exporter> ALL = List.of(new PcsExporter(), new ReplacingExporter(new CibExporter(), XmlText::comment),
+    private static final List<Exporter> ALL = List.of(new PcsExporter(),
+            new ReplacingExporter(CibExporter.withCommand(), XmlText::comment),
             new ReplacingExporter(new CrmshExporter(), "# "::concat), new ReplacingExporter(new AnsibleExporter(), "# "::concat),
             new CorosyncExporter(), new SvgExporter(), new DrawioExporter(), new FlowsExporter(), new FirewallExporter(),
             new HostsExporter());

@@ -15,8 +15,10 @@ import org.quorate.export.pcs.command.Step;
 /// The plain script's functions `build`, which works on a copy of the configuration, and `push`, which puts it in place.
 ///
 /// @param checks the commands that `push` runs before it changes anything
+/// @param conflicts XPaths of the operators' settings that the commands would overwrite
 /// @param replacesDefaults see [InitialDefaults#areReplaced]
-record BuildText(List<Part> parts, Spelling spelling, Secrets secrets, List<String> checks, boolean replacesDefaults) {
+record BuildText(List<Part> parts, Spelling spelling, Secrets secrets, List<String> checks, List<String> conflicts,
+        boolean replacesDefaults) {
 
     private static final String WITHOUT_SBD = """
             if grep -q 'watchdog-timeout" value="[^0]' new.xml && ! grep -q '"have-watchdog" value="true"' before.xml; then
@@ -27,6 +29,7 @@ record BuildText(List<Part> parts, Spelling spelling, Secrets secrets, List<Stri
     BuildText {
         parts = List.copyOf(parts);
         checks = List.copyOf(checks);
+        conflicts = List.copyOf(conflicts);
     }
 
     void write(ScriptText text) {
@@ -35,6 +38,7 @@ record BuildText(List<Part> parts, Spelling spelling, Secrets secrets, List<Stri
                 build() {
                     rm -f built; if [[ -n ${1-} ]]; then cp "$1" before.xml; prepare_offline; else pcs cluster cib before.xml; fi
                     cp before.xml new.xml""");
+        conflicts.forEach(path -> text.inside(spelling.command("keep_setting", List.of("//" + path))));
         if (replacesDefaults) {
             text.inside(withoutInitialSet("new.xml"));
         }

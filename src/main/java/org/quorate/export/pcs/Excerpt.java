@@ -11,6 +11,7 @@ import org.quorate.export.InitialDefaults;
 import org.quorate.export.Prerequisites;
 import org.quorate.export.RuntimeNotes;
 import org.quorate.export.WatchdogNotice;
+import org.quorate.export.cib.ApplyCommand;
 import org.quorate.export.cib.CibElements;
 import org.quorate.export.pcs.command.PcsPlan;
 import org.quorate.export.pcs.command.PcsPlan.Part;
@@ -91,8 +92,7 @@ final class Excerpt {
         if (replacesDefaults) {
             BuildText.withoutInitialSet("work.xml").forEach(text::line);
         }
-        new ExistingObjectCheck(topology, options, parts.stream().flatMap(part -> part.steps().stream()).toList(),
-                new ComparedSecrets(stored, secrets)).write(cib, text);
+        new ExistingObjectCheck(topology, options, parts, new ComparedSecrets(stored, secrets)).write(cib, text);
         RepeatableSteps steps = new RepeatableSteps(topology, Spelling.excerpt(version), text);
         String title = "";
         for (Part part : parts) {
@@ -110,8 +110,10 @@ final class Excerpt {
         text.lines("""
                 )
 
-                # 3. Review the result with "pcs -f work.xml config". Then apply it:
-                #    pcs cluster cib-push work.xml diff-against=before.xml""");
+                # 3. Review the result with "pcs -f work.xml config". Then apply it:""");
+        String push = "pcs cluster cib-push work.xml diff-against=before.xml";
+        text.line("#    " + (secrets.names().isEmpty() ? push
+                : ApplyCommand.unlessPlaceholder("work.xml", "work.xml has a placeholder. Set each secret, and start again.", push)));
     }
 
     private boolean isWanted(Step step) {

@@ -19,8 +19,10 @@ import org.quorate.export.ExportOptions;
 import org.quorate.export.change.ConfigurationValues;
 import org.quorate.export.cib.CibElements;
 import org.quorate.export.cib.MergeConflicts;
+import org.quorate.export.cib.SettingConflicts;
 import org.quorate.export.cib.XPaths;
 import org.quorate.export.pcs.StatedValues.StatedValue;
+import org.quorate.export.pcs.command.PcsPlan.Part;
 import org.quorate.export.pcs.command.ScriptText;
 import org.quorate.export.pcs.command.ShellQuoting;
 import org.quorate.export.pcs.command.Step;
@@ -60,13 +62,15 @@ final class ExistingObjectCheck {
     /// The objects that the user has chosen, and the resources inside them.
     private final Set<ElementId> chosen = new HashSet<>();
     private final List<Step.Insert> mergedValues = new ArrayList<>();
+    private final List<String> sectionsOfValues;
 
-    /// @param steps those of the excerpt
-    ExistingObjectCheck(Topology topology, ExportOptions options, List<Step> steps, ComparedSecrets secrets) {
+    /// @param parts those of the excerpt
+    ExistingObjectCheck(Topology topology, ExportOptions options, List<Part> parts, ComparedSecrets secrets) {
         this.secrets = secrets;
         this.topology = topology;
         writers = new RuntimeWriters(topology);
-        for (Step step : steps) {
+        sectionsOfValues = parts.stream().map(Part::section).filter(List.of("crm_config", "rsc_defaults")::contains).toList();
+        for (Step step : parts.stream().flatMap(part -> part.steps().stream()).toList()) {
             written.addAll(step.from());
             if (step instanceof Step.Insert insert && RepeatableSteps.setsValues(insert)) {
                 mergedValues.add(insert);
@@ -104,6 +108,7 @@ final class ExistingObjectCheck {
                     });
         }
         mergedValues.forEach(insert -> lines.addAll(conflicts(insert)));
+        lines.addAll(overwrittenSettings(cib));
         if (!lines.isEmpty()) {
             text.line("");
             text.comment("Compare the objects that already exist");
@@ -127,6 +132,17 @@ final class ExistingObjectCheck {
                 : Optional.empty();
         String path = pathOfAnyName.orElse(xml.name() + where("id", xml.attribute("id").orElseThrow()));
         return requiring(ConfigurationValues.key("", xml).title(), path, values);
+    }
+
+    /// The commands set the values of nodes, properties and defaults, but leave those of an existing resource.
+    private List<String> overwrittenSettings(CibElements cib) {
+        List<XmlElement> holders = cib.root().all()
+                .filter(xml -> xml.name().equals("node") ? cib.origin().apply(xml).filter(written::contains).isPresent()
+                        : sectionsOfValues.contains(xml.name()))
+                .toList();
+        List<StatedValue> values = SettingConflicts.ofMerge(new XmlElement("values", Map.of(), holders)).stream()
+                .map(path -> new StatedValue("no " + path + ", which an operator has set", "not(//" + path + ")")).toList();
+        return values.isEmpty() ? List.of() : requiring("the cluster", "crm_config", values);
     }
 
     private static List<String> conflicts(Step.Insert insert) {

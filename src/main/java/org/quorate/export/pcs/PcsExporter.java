@@ -62,7 +62,8 @@ public final class PcsExporter implements Exporter {
                 ? Optional.of(new EmbeddedCib(CibElements.of(adapted.design().withTopology(exported), ExportOptions.DEFAULT))) : Optional.empty();
         ExportResult script = switch (options.style().orElse(GUARDED)) {
             case PLAIN -> new PlainScript(plan, version, design, options, refusals, stored)
-                    .render(WatchdogNotice.unchecked(exported, options));
+                    .render(WatchdogNotice.unchecked(exported, options),
+                            CibElements.of(adapted.design().withTopology(exported), ExportOptions.DEFAULT).root());
             case GUARDED -> new GuardedScript(plan, version, design, options, refusals, embedded, stored)
                     .render(WatchdogNotice.checked(exported, "--confirm-watchdog"));
             case String other -> throw new IllegalArgumentException("The pcs script style " + other + " does not exist. Use " + GUARDED + " or " + PLAIN);

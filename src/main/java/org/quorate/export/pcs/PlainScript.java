@@ -14,6 +14,7 @@ import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportResult;
 import org.quorate.export.InitialDefaults;
 import org.quorate.export.TaskNotice;
+import org.quorate.export.cib.SettingConflicts;
 import org.quorate.export.pcs.command.PcsPlan;
 import org.quorate.export.pcs.command.PcsPlan.Part;
 import org.quorate.export.pcs.command.PcsPlan.Setup;
@@ -50,10 +51,15 @@ final class PlainScript {
         spelling = Spelling.spelledOut(version);
     }
 
-    ExportResult render(List<String> watchdogNotice) {
+    /// @param cib of the design
+    ExportResult render(List<String> watchdogNotice, XmlElement cib) {
+        List<String> conflicts = SettingConflicts.ofMerge(cib);
         head(watchdogNotice);
         plan.setup().ifPresent(this::setup);
-        new BuildText(parts(false), spelling, plan.secrets(), portChecks("require_port", false), replacesDefaults).write(text);
+        new BuildText(parts(false), spelling, plan.secrets(), portChecks("require_port", false), conflicts, replacesDefaults).write(text);
+        if (!conflicts.isEmpty()) {
+            ScriptSnippet.functions(text, "checks/operator-setting.bash");
+        }
         checkFunctions();
         offlineFunctions();
         text.line("");

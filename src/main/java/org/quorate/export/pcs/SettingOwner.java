@@ -2,6 +2,7 @@ package org.quorate.export.pcs;
 
 import java.util.List;
 import java.util.Optional;
+import org.quorate.export.cib.SettingList;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
@@ -10,7 +11,6 @@ import org.quorate.model.NvSet;
 import org.quorate.model.RemoteNodeEntry;
 import org.quorate.model.Resource;
 import org.quorate.model.Topology;
-import org.quorate.text.DataFile;
 import org.quorate.text.Identifiers;
 
 /// The cluster, a node or a resource, as the holder of values that operators switch.
@@ -18,11 +18,8 @@ import org.quorate.text.Identifiers;
 /// @param name empty for the cluster
 record SettingOwner(Kind kind, String name) {
 
-    /// Lists the values of each kind. The runner reads the same file.
-    static final String LIST = "/export/pcs/runner/operator-settings.txt";
+    static final String LIST = SettingList.FILE;
     static final SettingOwner CLUSTER = new SettingOwner(Kind.CLUSTER, "");
-
-    private static final List<String> LINES = DataFile.lines(SettingOwner.class, LIST).toList();
 
     enum Kind {
         CLUSTER, NODE, RESOURCE;
@@ -34,8 +31,7 @@ record SettingOwner(Kind kind, String name) {
 
     /// The names of the values that operators switch on such an object.
     List<String> settings() {
-        String prefix = kind.word() + " ";
-        return LINES.stream().filter(line -> line.startsWith(prefix)).map(line -> line.substring(prefix.length())).toList();
+        return SettingList.of(kind.word());
     }
 
     /// `node birch`

@@ -11,6 +11,9 @@ import org.quorate.model.ClusterPart;
 /// Reads the variables of the role from playbooks, inventories, variable files, or what `ha_cluster_info` exports.
 public final class HaClusterVariables {
 
+    /// In Quorate's playbooks, lists the cluster properties that a task after the role resets. They are no part of the design.
+    public static final String TEMPORARY_PROPERTIES = "quorate_temporary_properties";
+
     /// Source: linux-system-roles/ha_cluster defaults/main.yml
     private static final String DEFAULT_NAME = "my-cluster";
     private static final Pattern KEY = Pattern.compile("(?m)^[ \\t-]*+[\"']?ha_cluster(?:_\\w+)?[\"']?:");

@@ -76,6 +76,14 @@ final class Playbook {
         return roleVariables.containsKey(name);
     }
 
+    /// Whether a cluster property holds only until a task after the role resets it.
+    ///
+    /// @param pair `name=value`
+    boolean isTemporary(String pair) {
+        return lookUp(HaClusterVariables.TEMPORARY_PROPERTIES, precedence).stream().flatMap(entry -> entry.value().items().stream())
+                .anyMatch(name -> pair.startsWith(name.text() + "="));
+    }
+
     boolean hasVariables() {
         return !roleVariables.isEmpty();
     }

@@ -33,7 +33,8 @@ final class RoleTasks {
 
     void run(Members members, CibDraft draft) {
         usage.attempt(Set.of(ClusterPart.PROPERTIES), () -> playbook.variable("cluster_properties").items().stream().limit(1)
-                .forEach(set -> set.attributes("property").forEach(pair -> run(set, Words.of("property set").add(pair)))));
+                .forEach(set -> set.attributes("property").stream().filter(pair -> !playbook.isTemporary(pair))
+                        .forEach(pair -> run(set, Words.of("property set").add(pair)))));
         members.names().forEach(node -> usage.attempt(Set.of(ClusterPart.NODE_ATTRIBUTES), () -> node(members, node)));
         each(() -> playbook.variable("resource_defaults").get("meta_attrs"), set -> defaults("resource", set),
                 ClusterPart.RESOURCE_DEFAULTS);

@@ -14,6 +14,9 @@ import org.quorate.model.ClusterPart;
 /// Reads the output of `crm configure show`, a file of crmsh commands, or a shell script that calls `crm`.
 public final class CrmConfiguration {
 
+    /// Begins the statement that keeps crmsh from loading an export without Quorate's checks. It is no part of the configuration.
+    public static final String STOP = "do-not-load";
+
     private static final Pattern DEFINITION = Pattern.compile("(?m)^(?:configure +)?"
             + "(?:(?:node|primitive|rsc_template|group|clone|ms|master|bundle|location|colocation|collocation|order|rsc_ticket"
             + "|rsc_defaults|op_defaults|fencing_topology|acl_target|xml) +[^:={\\s]|property +[^:=\\s]+(?::|=| *\\\\$))");

@@ -81,7 +81,7 @@ record Statement(String text, int firstLine, int lastLine, boolean isCutOff, Map
 
     /// A reason for a comment, and for a message that crmsh has printed.
     Optional<SkipReason> skipReason() {
-        if (text.isEmpty() || text.startsWith("#")) {
+        if (text.isEmpty() || text.startsWith("#") || text.startsWith(CrmConfiguration.STOP + " ")) {
             return Optional.of(SkipReason.COMMENT);
         }
         return Optional.of(SkipReason.COMMAND_OUTPUT).filter(_ -> text.startsWith("INFO: ") || text.startsWith("WARNING: "));

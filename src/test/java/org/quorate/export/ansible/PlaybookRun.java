@@ -11,6 +11,8 @@ import org.quorate.RealTool.Outcome;
 import org.quorate.designfile.DesignFile;
 import org.quorate.export.ExportOptions;
 import org.quorate.finding.UnusableFileException;
+import org.quorate.importing.Importer;
+import org.quorate.importing.NamedText;
 import org.quorate.model.Design;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
@@ -64,9 +66,8 @@ final class PlaybookRun {
         return design;
     }
 
-    /// Returns the comments at the top of the playbook as one line.
-    String header() {
-        return String.join(" ", playbook.lines().filter(line -> line.startsWith("# ")).map(line -> line.substring(2).strip()).toList());
+    Design imported() throws UnusableFileException {
+        return Importer.read(List.of(new NamedText("site.yml", playbook)), false).design();
     }
 
     /// Returns the tasks before or after the role.

@@ -26,6 +26,8 @@ class PlaybookSafetyTest {
               resources:
             """;
 
+    private static final String APP = "<primitive id='app' class='ocf' provider='pacemaker' type='Dummy'/>";
+
     private PlaybookRun run;
 
     @BeforeEach
@@ -136,10 +138,77 @@ class PlaybookSafetyTest {
         assertThat(run.cib()).contains("\" Hunter1&amp;\"", "\"Hunter2\"", "\"{{ x }}\\n%s\"");
     }
 
+    @ParameterizedTest
+    @CsvSource({"crm_attribute -n maintenance-mode -v true, maintenance-mode", "crm_attribute -N oak2 -n standby -v on, standby",
+            "crm_attribute -N oak2 -n maintenance -v true, maintenance", "crm_resource -r app -m -p target-role -v Stopped, target-role",
+            "crm_resource -r app -m -p is-managed -v false, is-managed", "crm_resource -r app --ban -N oak1, cli-ban-app",
+            "crm_resource -r app --move -N oak1, cli-prefer-app"})
+    void thePlayStopsAtASettingOfAnOperator(String command, String setting) throws Exception {
+        run.export(CLUSTER + "    - {primitive: app, agent: 'ocf:pacemaker:Dummy', meta: {maintenance: true}}");
+        addResource(APP);
+        assertSucceeds(run.run(List.of("bash", "-c",
+                "crm_attribute -N oak3 -n standby -v off; crm_resource -r app -m -p maintenance -v true")));
+        assertSucceeds(run.script(inUseCheck()));
+
+        assertSucceeds(run.run(List.of(command.split(" ", -1))));
+        assertFails(run.script(inUseCheck()), setting);
+        Files.move(run.cibFile(), run.savedCibFile());
+        assertFails(run.script(inUseCheck()), "quorate diff");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            10s   | {}                              | x        | would disable watchdog fencing
+            0     | {stonith-watchdog-timeout: 10s} | x        | until watchdog fencing is enabled
+            0     | {}                              | $HOME/x  | until a later task adds them again
+            """)
+    void thePlayStopsUnlessAllServicesAreStopped(String timeout, String properties, String value, String reason) throws Exception {
+        run.export(CLUSTER + "    - {primitive: app, agent: 'ocf:pacemaker:Dummy', parameters: {fake: %s}}\n  properties: %s"
+                .formatted(value, properties));
+        run.setWatchdogTimeout(timeout);
+        assertSucceeds(run.script(inUseCheck()));
+        addResource(APP);
+        assertSucceeds(run.run(List.of("crm_attribute", "--name", "stonith-enabled", "--update", "false")));
+        settle();
+        assertFails(run.script(inUseCheck()), reason);
+
+        assertSucceeds(run.run(List.of("crm_attribute", "--name", "stop-all-resources", "--update", "true")));
+        assertFails(run.script(inUseCheck()), reason);
+        settle();
+        assertSucceeds(run.script(inUseCheck()));
+    }
+
+    private void settle() throws IOException {
+        assertSucceeds(run.run(List.of("crm_simulate", "-x", "cib.xml", "--quorum=true", "-u", "oak1", "-u", "oak2", "-u", "oak3", "-S",
+                "-O", "settled.xml")));
+        Files.writeString(run.cibFile(), Files.readString(run.cibFile().resolveSibling("settled.xml")));
+    }
+
+    private JsonNode inUseCheck() throws IOException {
+        return run.tasks("pre_tasks").valueStream().filter(task -> task.toString().contains("cluster_in_use")).findFirst().orElseThrow();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{stonith-watchdog-timeout: 10s}", "[{id: own, values: {stonith-watchdog-timeout: 10s}}]"})
+    void resourcesStayStoppedUntilTheWatchdogTimeoutIsSet(String properties) throws Exception {
+        run.export(CLUSTER + "    - {primitive: app, agent: 'ocf:pacemaker:Dummy'}\n  properties: " + properties);
+        assertThat(run.tasks("vars").at("/ha_cluster_cluster_properties/0/attrs").toString())
+                .contains("{\"name\":\"stop-all-resources\",\"value\":\"true\"}");
+        assertThat(run.imported().topology().cluster().property("stop-all-resources")).isEmpty();
+        assertSucceeds(run.run(List.of("crm_attribute", "--name", "stop-all-resources", "--update", "true")));
+
+        assertSucceeds(run.script(run.tasks("post_tasks").get(0)));
+
+        assertThat(run.watchdogTimeout()).isEqualTo("10s");
+        assertThat(run.cib()).doesNotContain("stop-all-resources");
+    }
+
     @Test
-    void theHeaderSaysThatAnInterruptedPlayLeavesWatchdogFencingOff() throws Exception {
-        exportWatchdogCluster();
-        assertThat(run.header()).contains("If you interrupt the play, watchdog fencing stays off until you run the play again.");
+    void thePlayStopsBeforeTheRoleIfASecretIsAPlaceholder() throws Exception {
+        run.export(CLUSTER + "    - {primitive: db, agent: 'ocf:pacemaker:Dummy', parameters: {passwd: {secret: one}}}");
+        Files.createDirectories(run.role().resolve("tasks"));
+
+        assertFails(run.play("--extra-vars={secret_one: 'QUORATE-SECRET(one)'}"), "a secret has no value");
     }
 
     @Test

@@ -80,7 +80,7 @@ class RealRoleTest {
     }
 
     @Test
-    void aSecondRunGivesTheDesignAgainAndErasesTheRest() throws Exception {
+    void aSecondRunNeedsAClusterWithoutSettingsAndServices() throws Exception {
         Design design = run.export(CLUSTER + """
                   resources:
                     - {primitive: fence, agent: "stonith:fence_ipmilan", parameters: {ip: 192.0.2.1, pcmk_host_list: oak1}}
@@ -95,8 +95,32 @@ class RealRoleTest {
         assertSucceeds(run.play());
         assertClusterIs(design);
 
+        assertFails(run.play(), "the role would disable watchdog fencing");
+        assertClusterIs(design);
+
+        stopAllResources();
         assertSucceeds(run.run(List.of("crm_attribute", "--node", "oak2", "--name", "standby", "--update", "on")));
-        assertSucceeds(run.run(List.of("crm_resource", "--resource", "app", "--ban", "--node", "oak1")));
+        assertFails(run.play(), "would end these settings of operators");
+        assertSucceeds(run.run(List.of("crm_attribute", "--node", "oak2", "--name", "standby", "--update", "off")));
+        assertSucceeds(run.play());
+        assertClusterIs(design);
+    }
+
+    private void stopAllResources() {
+        assertSucceeds(run.run(List.of("crm_attribute", "--name", "stop-all-resources", "--update", "true")));
+    }
+
+    @Test
+    void aFailureAfterThePushOfTheRoleLeavesAllServicesStopped() throws Exception {
+        Design design = run.export(CLUSTER + "  resources: [{primitive: app, agent: 'ocf:pacemaker:Dummy'}]");
+        ArrayNode failing = cibTasks();
+        failing.addObject().put("command", "/bin/false");
+        YAML.writeValue(run.role().resolve("tasks/main.yml").toFile(), failing);
+
+        assertFails(run.play(), "The role has failed");
+        assertThat(run.cib()).contains("id=\"app\"", "name=\"stop-all-resources\" value=\"true\"");
+
+        YAML.writeValue(run.role().resolve("tasks/main.yml").toFile(), cibTasks());
         assertSucceeds(run.play());
         assertClusterIs(design);
     }
@@ -118,6 +142,7 @@ class RealRoleTest {
             assertThat(run.watchdogTimeout()).isEqualTo("10s");
 
             run.key("key of the nodes");
+            stopAllResources();
             assertSucceeds(run.play());
             assertClusterIs(design);
 

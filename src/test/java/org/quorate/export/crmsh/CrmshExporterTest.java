@@ -151,10 +151,53 @@ class CrmshExporterTest {
         ExportResult result = new CrmshExporter().export(example("04-bundles"), ExportOptions.DEFAULT);
         ExportResult odd = new CrmshExporter().export(
                 Designs.cluster().resource("a").param("a", "fake", "x\\").resource("b").order("a", "b").design(), ExportOptions.DEFAULT);
-        assertThat(odd.text()).isEqualTo("primitive b ocf:heartbeat:Dummy\n");
+        assertThat(odd.text().lines().filter(line -> !line.matches("#.*|do-not-load .*|"))).containsExactly(
+                "primitive b ocf:heartbeat:Dummy");
         assertThat(odd.leftOut()).hasSize(2);
         assertThat(result.leftOut()).extracting(LeftOut::message)
                 .anyMatch(message -> message.endsWith("crmsh 4.4 supports only docker bundles."));
+    }
+
+    /// Each object has the text in another place. What crmsh cannot read is omitted and named, but a description is only changed.
+    @ParameterizedTest
+    @ValueSource(strings = {"it's&#10;here", "it's", "a&quot;b", "a\\", "'a'&#9;b&#13;c"})
+    void noTextMakesTheLoadFail(String text) throws IOException, UnusableFileException {
+        String cib = """
+                <cib validate-with="pacemaker-3.7" epoch="1" num_updates="0" admin_epoch="0"><configuration><crm_config/>
+                <nodes><node id="1" uname="n" description="%1$s"/></nodes><resources>
+                <primitive id="fence" class="stonith" type="fence_virsh"/>
+                <group id="g" description="%1$s"><primitive id="a" %2$s description="%1$s">
+                  <operations><op id="o" name="monitor" interval="9" description="%1$s"/></operations></primitive></group>
+                <primitive id="value" %2$s><instance_attributes id="s1"><nvpair id="p1" name="fake" value="%1$s"/></instance_attributes>
+                </primitive>
+                <primitive id="name" %2$s><meta_attributes id="s2"><nvpair id="p2" name="%1$s" value="x"/></meta_attributes></primitive>
+                </resources><constraints>
+                <rsc_location id="pattern" rsc-pattern="%1$s" node="n" score="1"/><rsc_location id="node" rsc="g" node="%1$s" score="1"/>
+                <rsc_location id="rule" rsc="g"><rule id="r" score="1"><expression id="e" attribute="x" operation="eq" value="%1$s"/></rule>
+                </rsc_location><rsc_ticket id="ticket" rsc="g" ticket="%1$s"/></constraints>
+                <fencing-topology><fencing-level id="l1" index="1" devices="fence" target="n"/>
+                <fencing-level id="l2" index="2" devices="fence" target-attribute="room" target-value="%1$s"/></fencing-topology>
+                <acls><acl_role id="role" description="%1$s"><acl_permission id="read" kind="read" xpath="/cib" description="%1$s"/>
+                </acl_role></acls>
+                <alerts><alert id="alert" path="/bin/true" description="%1$s"/><alert id="path" path="/%1$s"/></alerts>
+                </configuration><status/></cib>
+                """.formatted(text, "class='ocf' provider='pacemaker' type='Dummy'");
+        Design design = Importer.read(List.of(new NamedText("cib.xml", cib)), true).design();
+        ExportResult result = new CrmshExporter().export(design, ExportOptions.DEFAULT);
+        Files.writeString(folder.resolve("design.crm"), result.text());
+        RealTool.requireAsRoot("crm");
+
+        RealTool.Outcome outcome = RealTool.require("bash").run(folder, "-c",
+                "cibadmin --empty >cib.xml; export HOME=$PWD LC_ALL=C.UTF-8 CIB_file=$PWD/cib.xml; "
+                        + CrmshLoad.command(result.text(), "design.crm"));
+
+        assertThat(outcome.exit()).as(result.text() + outcome.said()).isZero();
+        String loaded = Files.readString(folder.resolve("cib.xml"));
+        assertThat(loaded).contains("id=\"g\"", "id=\"role\"", "id=\"alert\"", "target=\"n\"");
+        for (String id : List.of("value", "name", "pattern", "node", "rule", "ticket", "l2", "path")) {
+            boolean isReported = result.leftOut().stream().anyMatch(left -> left.isLoss() && left.message().startsWith(id + ":"));
+            assertThat(loaded.contains("id=\"" + id + "\"")).as(id).isNotEqualTo(isReported);
+        }
     }
 
     private void assertLoads(Design design) throws IOException, UnusableFileException {

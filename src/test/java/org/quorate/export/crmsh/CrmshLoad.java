@@ -48,7 +48,7 @@ public final class CrmshLoad {
         writeSbdSettings(design, folder);
 
         Outcome outcome = RealTool.require("bash").run(folder, "-c",
-                "HOME=$PWD LC_ALL=C.UTF-8 CIB_file=$PWD/cib.xml crm -F configure load update design.crm");
+                "export HOME=$PWD LC_ALL=C.UTF-8 CIB_file=$PWD/cib.xml; " + command(export.text(), "design.crm"));
 
         assertThat(outcome.exit()).as(export.text() + outcome.said()).isZero();
         for (LeftOut left : export.leftOut()) {
@@ -62,6 +62,12 @@ public final class CrmshLoad {
         String inWholeSeconds = exported.replaceAll("(-watchdog-timeout\" value=\"\\d+)s", "$1");
         assertThat(values(loaded)).as(export.text() + outcome.said()).isEqualTo(values(inWholeSeconds));
         return outcome.said();
+    }
+
+    /// Returns the command in the last line of an export, with the placeholders as passwords and without crmsh's questions.
+    public static String command(String export, String file) {
+        return export.lines().toList().getLast().substring("# ".length()).replace("grep -q 'QUORATE-SECRET[(]' THIS-FILE", "false")
+                .replace("crm configure", "crm -F configure").replace("THIS-FILE", file);
     }
 
     /// Current crmsh asks for a running sbd. The stand-in of `.ci/releases` runs if the folder has this file.

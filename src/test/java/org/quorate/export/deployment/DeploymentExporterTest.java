@@ -127,7 +127,7 @@ class DeploymentExporterTest {
 
         assertThat(String.join("\n", commands(deployment))).doesNotContain("HACLUSTER_PASSWORD", "deploy.sh").containsSubsequence("--apply",
                 "<corosync.conf", "corosync-keygen", "certutil -Q -n shop", "corosync corosync-qdevice pacemaker", "in far; do ssh",
-                "pacemaker_remote", "crm configure load update cluster.crm");
+                "pacemaker_remote", "python3 load.py cluster.crm");
         assertThat(deployment.overview().leftOut()).isEmpty();
     }
 

@@ -18,6 +18,7 @@ import org.quorate.RealTool;
 import org.quorate.RealTool.Outcome;
 import org.quorate.designfile.DesignFile;
 import org.quorate.export.ExportOptions;
+import org.quorate.export.crmsh.CrmshLoad;
 import org.quorate.export.formats.Exporters;
 import org.quorate.importing.Importer;
 import org.quorate.importing.NamedText;
@@ -227,9 +228,11 @@ class FragmentsTest {
         start(designs.design());
         Design design = designs.level("node1", 1, "one").design();
         ElementId added = design.topology().all(FencingLevel.class).toList().getLast().id();
-        Files.writeString(folder.resolve("part.crm"), export("crmsh", design, ExportOptions.DEFAULT.withSelect(List.of(added))));
+        String text = export("crmsh", design, ExportOptions.DEFAULT.withSelect(List.of(added)));
+        Files.writeString(folder.resolve("part.crm"), text);
+        RealTool.require("crm");
 
-        Outcome outcome = new ScriptRun(folder, RealTool.require("crm").program() + " --force configure load update part.crm")
+        Outcome outcome = new ScriptRun(folder, CrmshLoad.command(text, "part.crm"))
                 .run(Map.of("CIB_file", folder.resolve("live.xml").toString()));
 
         assertThat(outcome.exit()).as(outcome.said()).isZero();

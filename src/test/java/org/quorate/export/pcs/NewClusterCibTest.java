@@ -20,6 +20,7 @@ import org.quorate.RealTool;
 import org.quorate.RealTool.Outcome;
 import org.quorate.cli.Answer;
 import org.quorate.export.cib.PacemakerTarget;
+import org.quorate.export.crmsh.CrmshLoad;
 import org.quorate.model.Distribution;
 
 /// Real tools run each kind of script on the CIB with which a distribution starts. The file `live.xml` stands for the cluster.
@@ -199,8 +200,8 @@ class NewClusterCibTest {
             case PLAIN -> build(export(design, "pcs", "--style", "plain"));
             case CRMSH -> {
                 RealTool.requireAsRoot("crm");
-                Files.writeString(folder.resolve("design.crm"), export(design, "crmsh"));
-                run("CIB_file=$PWD/live.xml crm -F configure load update design.crm");
+                Path file = Files.writeString(folder.resolve("design.crm"), export(design, "crmsh"));
+                run("export CIB_file=$PWD/live.xml; " + CrmshLoad.command(Files.readString(file), "design.crm"));
             }
         }
     }
