@@ -13,10 +13,11 @@ import org.quorate.analysis.work.Lazy;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportResult;
 import org.quorate.export.change.ObjectChange;
-import org.quorate.export.change.SettingProcedure;
+import org.quorate.export.change.UnknownImpact;
 import org.quorate.export.pcs.OperatorSetting;
 import org.quorate.export.pcs.OperatorSettings;
 import org.quorate.export.pcs.StepList;
+import org.quorate.finding.Severity;
 import org.quorate.model.Design;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Checker;
@@ -44,6 +45,8 @@ public final class Comparison {
     private final Lazy<ApparentConsequences> apparent = new Lazy<>(() -> new ApparentConsequences(sides(), paperwork()));
     private final Lazy<List<ResourceMove>> moves = new Lazy<>(this::findMoves);
     private final Lazy<StepList> steps;
+    private final Lazy<UnknownImpact> unknownImpact =
+            new Lazy<>(() -> UnknownImpact.of(changes(), before().topology(), after().topology()));
     private final Lazy<List<Hazard>> hazards = new Lazy<>(this::findHazards);
 
     /// A script needs no failures, so they are simulated on demand.
@@ -130,7 +133,11 @@ public final class Comparison {
     }
 
     private List<ResourceMove> findMoves() {
-        return judged().map(both -> List.copyOf(new ResourceMoves(both.earlier(), both.later()).all())).orElse(List.of());
+        return judged().map(both -> movesBetween(both.earlier(), both.later())).orElse(List.of());
+    }
+
+    List<ResourceMove> movesBetween(Facts earlier, Facts later) {
+        return List.copyOf(new ResourceMoves(earlier, later, scripted.diskUpdates()).all());
     }
 
     private List<Hazard> findHazards() {
@@ -186,6 +193,21 @@ public final class Comparison {
         return Interruptions.among(moves(), before.topology()).stream().map(ResourceMove::resource).distinct().count();
     }
 
+    /// Whether it is proved that the change interrupts no service. Pacemaker's plan alone does not show that.
+    public boolean interruptsNothing() {
+        return interrupted() == 0 && unknownImpact().isEmpty() && !addsErrors() && hazards().isEmpty() && cautions().isEmpty()
+                && steps().outOfService().isEmpty() && steps().cautions().isEmpty();
+    }
+
+    /// The scheduler's plan does not show what an error does, such as keeping Pacemaker from starting.
+    public boolean addsErrors() {
+        return consequences().stream().anyMatch(each -> each.isRegression() && each.severity().equals(Optional.of(Severity.ERROR)));
+    }
+
+    public UnknownImpact unknownImpact() {
+        return unknownImpact.get();
+    }
+
     /// Says which services the change script interrupts; empty if it interrupts none.
     public List<String> interruptions() {
         return Stream.concat(cautions().stream(), Interruptions.sentences(moves(), before.topology(), hazards()).stream()).toList();
@@ -228,7 +250,7 @@ public final class Comparison {
 
     /// Says why the consequences can mislead: the impact of a setting is unknown, a search was cut short, or a design omits facts.
     public Optional<String> incompleteness() {
-        List<String> sentences = new ArrayList<>(SettingProcedure.unknownImpact(changes).stream().toList());
+        List<String> sentences = new ArrayList<>(unknownImpact().sentence().stream().toList());
         if (!cutShort().isEmpty()) {
             sentences.add("The search was cut short for %s. Other cases may be worse.".formatted(Names.listed(cutShort(), 3)));
         }

@@ -13,6 +13,8 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.effective.Observed;
 import org.quorate.export.change.Differences;
 import org.quorate.export.change.ObjectChange;
+import org.quorate.export.pcs.ScsiDeviceUpdates;
+import org.quorate.model.Bundle;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.Topology;
@@ -71,7 +73,8 @@ public final class Interruptions {
             Optional<Observed> status) {
         Alignment aligned = Alignment.of(before, after, changes);
         Optional<Observed> start = Comparison.startingStatus(before, status);
-        ResourceMoves moves = new ResourceMoves(Facts.of(aligned.before().topology(), start), Facts.of(aligned.after().topology(), start));
+        ResourceMoves moves = new ResourceMoves(Facts.of(aligned.before().topology(), start), Facts.of(aligned.after().topology(), start),
+                ScsiDeviceUpdates.between(before.topology(), after.topology(), status));
         return sentences(moves.all(), before.topology(), hazards);
     }
 
@@ -86,7 +89,8 @@ public final class Interruptions {
         return sentences;
     }
 
-    /// Names the services that the change stops for good, although the later design wants them to run. Clones are not considered.
+    /// Names the services that the change stops for good, although the later design wants them to run. Clones and bundles are not
+    /// considered.
     static Optional<String> lostServices(List<ResourceMove> moves, Facts after) {
         List<String> lost = new ArrayList<>();
         for (ResourceMove move : among(moves, after.topology())) {
@@ -95,7 +99,9 @@ public final class Interruptions {
                     name));
             boolean isWanted = after.resources().find(name)
                     .filter(resource -> !after.resources().isDisabled(resource, after.topology().cluster().resourceDefaults())).isPresent();
-            if (isOnlyStopped && isWanted && after.resources().cloneOf(name).isEmpty()) {
+            boolean hasInstances = after.resources().cloneOf(name).isPresent()
+                    || after.resources().find(name).map(after.resources()::outermost).filter(Bundle.class::isInstance).isPresent();
+            if (isOnlyStopped && isWanted && !hasInstances) {
                 lost.add(name);
             }
         }

@@ -105,7 +105,7 @@ record ReasonSearch(Comparison comparison, ComparedDesigns designs, ChangeImpact
     }
 
     private List<ResourceMove> movesWithout(List<ObjectChange> undone) {
-        return new ResourceMoves(designs.earlier(), designs.appliedFacts(designs.applied().without(undone))).all();
+        return comparison.movesBetween(designs.earlier(), designs.appliedFacts(designs.applied().without(undone)));
     }
 
     /// What objects of both designs would suffer from without a difference. That half of a new or removed thing is amiss says nothing.

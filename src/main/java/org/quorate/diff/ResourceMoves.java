@@ -20,15 +20,15 @@ import org.quorate.diff.ResourceMove.Kind;
 import org.quorate.export.change.AttributeStages;
 import org.quorate.export.pcs.ChangeScript;
 import org.quorate.export.pcs.CorosyncChange;
+import org.quorate.export.pcs.ScsiDeviceUpdates;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.Status;
-import org.quorate.simulate.schedule.Assignment;
+import org.quorate.simulate.schedule.ChangedDefinitions;
 import org.quorate.simulate.schedule.ClusterState;
 import org.quorate.simulate.schedule.FreshStart;
 import org.quorate.simulate.schedule.LiveClusterState;
 import org.quorate.simulate.schedule.NodeState;
-import org.quorate.simulate.schedule.Placed;
 import org.quorate.simulate.schedule.Role;
 import org.quorate.simulate.schedule.Scheduler;
 import org.quorate.simulate.schedule.SchedulingProblem;
@@ -43,12 +43,18 @@ public final class ResourceMoves {
 
     private final Facts before;
     private final Facts after;
-    private final ChangedDefinitions definitions;
+    private final Set<String> reloaded = new HashSet<>();
+    private final InPlaceRestarts restarts;
 
     ResourceMoves(Facts before, Facts after) {
-        this.before = before;
-        this.after = after;
-        definitions = new ChangedDefinitions(before, after);
+        this(before, after, ScsiDeviceUpdates.NONE);
+    }
+
+    /// @param disks are changed apart from the push, without a restart
+    ResourceMoves(Facts earlier, Facts later, ScsiDeviceUpdates disks) {
+        before = disks.isEmpty() ? earlier : Facts.of(disks.duringPush(earlier.topology()), earlier.observed());
+        after = disks.isEmpty() ? later : Facts.of(disks.duringPush(later.topology()), later.observed());
+        restarts = new InPlaceRestarts(before, after);
     }
 
     /// Returns the last node of each resource that moves.
@@ -61,8 +67,16 @@ public final class ResourceMoves {
 
     /// Where a resource runs.
     private static final class Places {
-        private final Set<String> nodes = new TreeSet<>();
+        /// A node is listed once for each instance.
+        private final List<String> nodes = new ArrayList<>();
         private final Set<String> promoted = new TreeSet<>();
+
+        /// Returns the nodes that have more instances here.
+        List<String> beyond(Places other) {
+            List<String> surplus = new ArrayList<>(nodes);
+            other.nodes.forEach(surplus::remove);
+            return surplus.stream().distinct().sorted().toList();
+        }
     }
 
     List<ResourceMove> all() {
@@ -83,25 +97,23 @@ public final class ResourceMoves {
         Map<String, Places> meanwhile = cleared.or(() -> draining.map(_ -> drained)).map(rest -> places(rest.state())).orElse(from);
         SchedulingProblem last = FreshStart.unblocked(withLeavingNodes.orElse(after)).problem();
         Optional<SchedulingProblem> early = stages.early().map(topology -> SchedulingProblem.of(Facts.of(topology)));
-        ClusterState given = given(cleared.orElse(started), early.orElse(last), down).with(joinedNodes());
-        Set<String> changed = restarted(given);
-        ClusterState pushed = given.restarting(changed);
-        Map<String, String> restarts = restarts(pushed, changed);
+        Startup prepared = cleared.orElse(started);
+        ClusterState pushed = withChangedDefinitions(prepared, given(prepared, early.orElse(last), down).with(joinedNodes()));
         Startup applied = settled(pushed, isReported);
         Map<String, Places> between = places(applied.state());
         Optional<ClusterState> released = stages.changesAttributes() && stages.isPredictable()
-                ? Optional.of(given(withAttributes(applied, stages::withoutUnwritten), last, down)) : Optional.empty();
+                ? Optional.of(withChangedDefinitions(applied, given(withAttributes(applied, stages::withoutUnwritten), last, down)))
+                : Optional.empty();
         Map<String, Places> to = released.map(state -> places(settled(state, isReported).state())).orElse(between);
         List<ClusterState> transitions = Stream.of(draining, disabled, Optional.of(pushed), released).flatMap(Optional::stream).toList();
         Lazy<Set<String>> migrating = new Lazy<>(() -> LiveMigrations.in(transitions));
-        Stream.of(draining, disabled, released).flatMap(Optional::stream)
-                .forEach(state -> restarts(state, Set.of()).forEach(restarts::putIfAbsent));
-        cleared.ifPresent(rest -> takenAlong(rest, from, meanwhile, to).forEach(restarts::putIfAbsent));
-        takenAlong(applied, from, between, to).forEach(restarts::putIfAbsent);
+        Stream.of(Optional.of(pushed), draining, disabled, released).flatMap(Optional::stream).forEach(restarts::addPlanned);
+        cleared.ifPresent(rest -> addTakenAlong(rest, from, meanwhile));
+        addTakenAlong(applied, from, between);
         Set<String> names = new LinkedHashSet<>(to.keySet());
         names.addAll(from.keySet());
         List<ResourceMove> moves = new ArrayList<>();
-        names.forEach(name -> moves.addAll(moves(name, of(from, name), of(meanwhile, name), of(to, name), restarts, migrating)));
+        names.forEach(name -> moves.addAll(moves(name, of(from, name), of(meanwhile, name), of(to, name), migrating)));
         return moves;
     }
 
@@ -128,13 +140,16 @@ public final class ResourceMoves {
         return joined;
     }
 
-    /// A resource that migrates live takes its new parameters along, without a restart.
-    private Set<String> restarted(ClusterState pushed) {
-        Set<String> names = new HashSet<>(definitions.restarted());
-        if (names.stream().anyMatch(pushed.problem()::isMigratable)) {
-            names.removeAll(LiveMigrations.in(List.of(pushed)));
+    /// Marks the instances that restart. One that migrates live takes its new parameters along instead.
+    private ClusterState withChangedDefinitions(Startup earlier, ClusterState pushed) {
+        ChangedDefinitions definitions = new ChangedDefinitions(earlier.state(), pushed);
+        reloaded.addAll(definitions.reloaded());
+        Map<String, String> causes = new LinkedHashMap<>(definitions.restarted());
+        if (causes.keySet().stream().anyMatch(pushed.problem()::isMigratable)) {
+            causes.keySet().removeAll(LiveMigrations.in(List.of(pushed)));
         }
-        return names;
+        restarts.explain(causes);
+        return pushed.restarting(causes.keySet());
     }
 
     private static Optional<String> guestVm(Facts facts, String node) {
@@ -167,8 +182,13 @@ public final class ResourceMoves {
 
     /// Returns the connections and VMs whose failure keeps a node down. New parameters make Pacemaker try again.
     private List<String> stayingDown(LiveClusterState live) {
-        return live.stopped().stream().filter(each -> each.node().isPresent()).map(StoppedByFailure::resource)
-                .filter(resource -> !definitions.restarted().contains(resource)).toList();
+        List<String> down = live.stopped().stream().filter(each -> each.node().isPresent()).map(StoppedByFailure::resource).toList();
+        if (down.isEmpty()) {
+            return down;
+        }
+        ChangedDefinitions definitions =
+                new ChangedDefinitions(live.start().state(), live.start().given(FreshStart.unblocked(after).problem()));
+        return down.stream().filter(resource -> !definitions.needsRestart(resource)).toList();
     }
 
     /// A new configuration gets the placement, but not the history of failures.
@@ -195,27 +215,26 @@ public final class ResourceMoves {
         return places.getOrDefault(resource, new Places());
     }
 
-    /// What leaves a node when the removed resources stop and comes back there, with what it needed; itself when that is not known.
-    private Map<String, String> takenAlong(Startup cleared, Map<String, Places> from, Map<String, Places> meanwhile,
-            Map<String, Places> to) {
-        SchedulingProblem problem = cleared.state().problem();
+    /// Adds what leaves a node during a stage and comes back there, with the resource that it needed.
+    private void addTakenAlong(Startup stage, Map<String, Places> from, Map<String, Places> meanwhile) {
+        SchedulingProblem problem = stage.state().problem();
         Map<String, String> needs = new HashMap<>();
-        cleared.assignment().places().forEach((instance, placed) -> placed.obstacle().needed()
-                .ifPresent(needed -> needs.putIfAbsent(problem.configured(instance), needed)));
-        Map<String, String> taken = new LinkedHashMap<>();
-        from.forEach((name, own) -> {
-            if (own.nodes.stream().anyMatch(node -> of(to, name).nodes.contains(node) && !of(meanwhile, name).nodes.contains(node))) {
-                taken.put(name, needs.getOrDefault(name, name));
+        stage.assignment().places().forEach((instance, placed) -> placed.obstacle().needed()
+                .ifPresent(needed -> needs.putIfAbsent(problem.owner(instance), problem.owner(needed))));
+        for (String name : from.keySet()) {
+            for (String node : of(from, name).beyond(of(meanwhile, name))) {
+                restarts.add(name, node, needs.getOrDefault(name, name));
             }
-        });
-        return taken;
+        }
     }
 
+    /// A bundle runs where its containers do.
     private Map<String, Places> places(ClusterState state) {
         SchedulingProblem problem = state.problem();
         Map<String, Places> places = new LinkedHashMap<>();
         Scheduler.assign(problem, state).places().forEach((instance, placed) -> {
-            String resource = problem.configured(instance);
+            boolean isContainer = problem.replicaOf(instance).filter(replica -> replica.container().equals(instance)).isPresent();
+            String resource = isContainer ? problem.owner(instance) : problem.configured(instance);
             boolean known = problem.isImplied(instance) ? guestVm(before, resource).or(() -> guestVm(after, resource)).isPresent()
                     : before.resources().exists(resource) || after.resources().exists(resource);
             if (known && placed.runs()) {
@@ -231,51 +250,14 @@ public final class ResourceMoves {
         return places;
     }
 
-    /// each resource that starts anew where it runs, with what does so before it; itself when it is the first
-    private Map<String, String> restarts(ClusterState state, Set<String> changed) {
-        SchedulingProblem problem = state.problem();
-        Assignment plan = Scheduler.assign(problem, state);
-        Map<String, String> restarts = new LinkedHashMap<>();
-        changed.forEach(name -> restarts.put(name, name));
-        plan.places().forEach((instance, placed) -> {
-            if (placed.runs() && !placed.before().isEmpty()) {
-                placed.obstacle().needed().ifPresent(needed -> restarts.putIfAbsent(problem.configured(instance), needed));
-            }
-        });
-        Map<String, String> guests = new HashMap<>();
-        after.topology().all(Primitive.class)
-                .filter(vm -> restarts.containsKey(vm.name()) || isHeir(vm) || rebootsElsewhere(vm, plan))
-                .forEach(vm -> vm.guestNode().ifPresent(node -> guests.put(node, vm.name())));
-        plan.places().forEach(
-                (instance, placed) -> guest(placed, guests).ifPresent(vm -> restarts.putIfAbsent(problem.configured(instance), vm)));
-        return restarts;
-    }
-
-    private static boolean rebootsElsewhere(Primitive vm, Assignment plan) {
-        Placed placed = plan.places().get(vm.name());
-        return placed != null && !placed.before().isEmpty() && placed.runsOn().filter(node -> !placed.before().contains(node)).isPresent()
-                && placed.starts();
-    }
-
-    /// whether it starts a guest node that another resource started before, which Pacemaker stops
-    private boolean isHeir(Primitive vm) {
-        return vm.guestNode().isPresent() && before.topology().all(Primitive.class)
-                .anyMatch(old -> old.guestNode().equals(vm.guestNode()) && !old.name().equals(vm.name()));
-    }
-
-    private static Optional<String> guest(Placed placed, Map<String, String> guests) {
-        return placed.runsOn().flatMap(node -> Optional.ofNullable(guests.get(node)));
-    }
-
     /// what runs on several nodes and ought to run on one is stopped everywhere before it starts there (`multiple-active`)
     private boolean isSingle(String name) {
         return after.resources().cloneOf(name).isEmpty() && after.resources().find(name).filter(Primitive.class::isInstance).isPresent();
     }
 
-    private List<ResourceMove> moves(String name, Places from, Places meanwhile, Places to, Map<String, String> restarts,
-            Lazy<Set<String>> migrating) {
-        List<String> started = to.nodes.stream().filter(node -> !from.nodes.contains(node)).toList();
-        List<String> stopped = from.nodes.stream().filter(node -> !to.nodes.contains(node)).toList();
+    private List<ResourceMove> moves(String name, Places from, Places meanwhile, Places to, Lazy<Set<String>> migrating) {
+        List<String> started = to.beyond(from);
+        List<String> stopped = from.beyond(to);
         if (from.nodes.size() == 1 && to.nodes.size() == 1 && !started.isEmpty()) {
             // The connection of a guest node follows its VM.
             Kind kind = migrating.get().contains(guestVm(after, name).orElse(name)) ? Kind.MIGRATE : Kind.MOVE;
@@ -292,12 +274,14 @@ public final class ResourceMoves {
         if (!stopped.isEmpty()) {
             moves.add(new ResourceMove(name, Kind.STOP, stopped, List.of(), Optional.empty()));
         }
-        List<String> kept = to.nodes.stream().filter(from.nodes::contains).toList();
+        List<String> kept = to.nodes.stream().filter(from.nodes::contains).distinct().sorted().toList();
         boolean wasCloned = from.nodes.size() > 1 && to.nodes.size() == 1 && stopped.size() == from.nodes.size() - 1 && isSingle(name);
-        String cause = wasCloned ? name : restarts.get(name);
-        if (cause != null && !kept.isEmpty()) {
-            moves.add(new ResourceMove(name, Kind.RESTART, kept, kept, Optional.of(cause).filter(other -> !other.equals(name))));
-        } else if (definitions.reloaded().contains(name) && !kept.isEmpty()) {
+        List<String> restarted = wasCloned ? kept
+                : kept.stream().filter(node -> restarts.cause(name, node).isPresent() && !stopped.contains(node)).toList();
+        if (!restarted.isEmpty()) {
+            Optional<String> cause = restarts.cause(name, restarted.getFirst()).filter(other -> !wasCloned && !other.equals(name));
+            moves.add(new ResourceMove(name, Kind.RESTART, restarted, restarted, cause));
+        } else if (reloaded.contains(name) && !kept.isEmpty()) {
             moves.add(new ResourceMove(name, Kind.RELOAD, kept, kept, Optional.empty()));
         }
         List<String> changing =

@@ -18,6 +18,7 @@ import org.quorate.export.change.SbdValues;
 import org.quorate.export.pcs.ChangeScript;
 import org.quorate.export.pcs.OperatorSetting;
 import org.quorate.export.pcs.OperatorSettings;
+import org.quorate.export.pcs.ScsiDeviceUpdates;
 import org.quorate.export.pcs.StepList;
 import org.quorate.model.Design;
 
@@ -32,6 +33,7 @@ public final class ScriptedChange {
     private final UnaryOperator<Design> described;
     private final Design deployed;
     private final List<ObjectChange> changes;
+    private final Lazy<ScsiDeviceUpdates> diskUpdates;
     private final Lazy<List<ObjectChange>> applied = new Lazy<>(this::withoutKeptSettings);
 
     /// @param kept      the settings of operators that the script leaves in the cluster
@@ -44,6 +46,7 @@ public final class ScriptedChange {
         this.kept = kept;
         this.status = status;
         this.described = described;
+        diskUpdates = new Lazy<>(() -> ScsiDeviceUpdates.between(before.topology(), after.topology(), status));
         endedBySteps = OperatorSettings.endedBySteps(kept, described.apply(before), after, status);
         Design byPcs = SbdValues.withTieBreakerAfter(before, after);
         Design withState = after.withTopology(
@@ -90,6 +93,10 @@ public final class ScriptedChange {
         Set<ObjectKey> listed = changes.stream().map(ObjectChange::key).collect(Collectors.toSet());
         return Differences.between(described.apply(before), described.apply(deployed)).stream()
                 .filter(change -> listed.contains(change.key())).toList();
+    }
+
+    ScsiDeviceUpdates diskUpdates() {
+        return diskUpdates.get();
     }
 
     ExportResult script(Design earlier, Design later, ExportOptions options) {

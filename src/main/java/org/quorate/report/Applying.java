@@ -80,9 +80,11 @@ record Applying(Comparison comparison, List<String> sources, List<Finding> refut
                 Collectors.mapping(ResourceMove::resource, Collectors.toList()))).entrySet().stream()
                 .map(each -> each.getKey().word().toLowerCase(Locale.ROOT) + " " + Ranges.of(each.getValue().stream().distinct().toList()))
                 .toList();
+        String none = comparison.unknownImpact().isEmpty() ? "the script does not stop or move any service"
+                : "Pacemaker plans no stop or move, but the impact of some settings is unknown";
         return "If services are placed %s, %s.".formatted(
                 comparison.status().isPresent() ? "as in the CIB status" : "as after a fresh start of the unchanged cluster",
-                deeds.isEmpty() ? "the script does not stop or move any service" : "Pacemaker will " + String.join("; ", deeds));
+                deeds.isEmpty() ? none : "Pacemaker will " + String.join("; ", deeds));
     }
 
     /// Whether a device reaches the machine that it names is in no file.

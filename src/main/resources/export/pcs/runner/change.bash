@@ -14,6 +14,16 @@ if_stopped() {
     CHANGED=$1
 }
 
+# require_versions PACEMAKER OLDEST_PCS
+require_versions() {
+    local pacemaker pcs
+    pacemaker=$(crm_resource --version) pcs=$(pcs --version)
+    if ! grep -qwF "Pacemaker $1" <<<"$pacemaker" || ! printf '%s\n' "$2" "$pcs" | sort -CV; then
+        stop "Nothing was changed: this step avoids restarts only with Pacemaker $1 and pcs $2 or later. \
+This node has ${pacemaker%%$'\n'*} and pcs $pcs. Create the script again with these versions in the design."
+    fi
+}
+
 build_checksum() {
     declare -f configuration | cksum
 }

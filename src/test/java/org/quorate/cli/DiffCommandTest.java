@@ -255,7 +255,7 @@ class DiffCommandTest {
         JsonNode report = new ObjectMapper().readTree(Answer.to("diff", SAMPLE, changed, "--format", "json").out());
 
         assertThat(report.propertyNames()).containsExactly("same", "elsewhere", "changes", "kept", "besides", "resources",
-                "reloads", "consequences", "cutShort", "unsafe", "steps");
+                "reloads", "consequences", "cutShort", "unknownImpact", "unsafe", "steps");
         assertThat(report.at("/changes/0/object").asString()).isEqualTo("resource vm-guest1");
         assertThat(report.at("/changes/0/values/0/after").asString()).isEqualTo("600s");
     }

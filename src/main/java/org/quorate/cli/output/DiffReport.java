@@ -73,6 +73,7 @@ public final class DiffReport {
             list(json, "reloads", moves(true), DiffReport::reload);
             list(json, "consequences", comparison.consequences(), this::consequence);
             OutcomeJson.texts(json, "cutShort", comparison.cutShort());
+            OutcomeJson.texts(json, "unknownImpact", comparison.unknownImpact().settings());
             list(json, "unsafe", comparison.hazards(), DiffReport::hazard);
             OutcomeJson.texts(json, "steps", comparison.manualSteps());
             json.writeEndObject();

@@ -20,7 +20,6 @@ import org.quorate.diff.SimilarConsequences;
 import org.quorate.export.change.ObjectChange;
 import org.quorate.export.change.ObjectChange.Kind;
 import org.quorate.export.change.ObjectKey;
-import org.quorate.export.change.SettingProcedure;
 import org.quorate.export.pcs.StepList;
 import org.quorate.finding.Severity;
 import org.quorate.model.Host;
@@ -111,16 +110,16 @@ record DiffText(Comparison comparison, Map<Consequence, List<ObjectChange>> caus
         String counts = "%d to add, %d to change, %d to remove%s.".formatted(Collections.frequency(kinds, Kind.ADDED),
                 Collections.frequency(kinds, Kind.CHANGED), Collections.frequency(kinds, Kind.REMOVED),
                 kept == 0 ? "" : ", " + Count.of(kept, "setting") + " of operators to keep");
+        String rest = (comparison.unknownImpact().isEmpty() ? "" : " (impact partly unknown)") + ": " + counts;
         if (!comparison.hazards().isEmpty()) {
-            out.line(Style.BAD, "Risky change: " + counts);
-        } else if (addsErrors()) {
-            out.line(Style.BAD, "This change adds errors: " + counts);
-        } else if (!consequences(Consequence::isRegression).isEmpty() || hidesProblems() || comparison.interrupted() > 0
-                || !comparison.errors().isEmpty() || !comparison.cautions().isEmpty() || !comparison.steps().outOfService().isEmpty()
-                || !comparison.steps().cautions().isEmpty()) {
-            out.line(Style.WARNING, "Review before applying: " + counts);
+            out.line(Style.BAD, "Risky change" + rest);
+        } else if (comparison.addsErrors()) {
+            out.line(Style.BAD, "This change adds errors" + rest);
+        } else if (!consequences(Consequence::isRegression).isEmpty() || hidesProblems() || !comparison.interruptsNothing()
+                || !comparison.errors().isEmpty()) {
+            out.line(Style.WARNING, "Review before applying" + rest);
         } else {
-            out.line(comparison.cutShort().isEmpty() ? Style.GOOD : Style.WARNING, "No risks found: " + counts);
+            out.line(Style.GOOD, "No risks found" + rest);
         }
         List<String> sentences = new ArrayList<>(List.of(regressions()));
         int unchecked = consequences(Consequence::isUnchecked).size();
@@ -138,7 +137,7 @@ record DiffText(Comparison comparison, Map<Consequence, List<ObjectChange>> caus
 
     private boolean hidesProblems() {
         return comparison.omitsFacts() || !consequences(Consequence::isUnchecked).isEmpty()
-                || SettingProcedure.unknownImpact(comparison.changes()).isPresent();
+                || !comparison.unknownImpact().isEmpty() || !comparison.cutShort().isEmpty();
     }
 
     /// Goals are counted apart, because `check` reports all goals with one cause as one finding.
@@ -153,7 +152,7 @@ record DiffText(Comparison comparison, Map<Consequence, List<ObjectChange>> caus
         if (goals > 0) {
             counts.add(Count.of(goals, "goal result"));
         }
-        String none = comparison.cutShort().isEmpty() && !hidesProblems() ? "Nothing gets worse" : "No simulated failure gets worse";
+        String none = hidesProblems() ? "No simulated failure gets worse" : "Nothing gets worse";
         String end = comparison.hazards().isEmpty() ? "." : " once the change is complete.";
         return counts.isEmpty() ? none + end : "Worse afterwards: %s.".formatted(String.join(", ", counts));
     }
@@ -163,20 +162,16 @@ record DiffText(Comparison comparison, Map<Consequence, List<ObjectChange>> caus
         List<String> sentences = new ArrayList<>();
         if (comparison.interrupted() > 0) {
             sentences.add(Count.of(comparison.interrupted(), "resource is", "resources are") + " interrupted.");
-        } else if (addsErrors()) {
+        } else if (comparison.addsErrors()) {
             sentences.add("The new errors may stop services.");
         }
         if (!comparison.steps().outOfService().isEmpty()) {
             sentences.add("Hardware work takes %s out of service.".formatted(Ranges.of(comparison.steps().outOfService())));
         }
-        boolean isQuiet = sentences.isEmpty() && comparison.hazards().stream().noneMatch(Hazard::isStop);
-        return isQuiet ? List.of("Applying the change interrupts no service.") : sentences;
-    }
-
-    /// The scheduler's plan does not show what an error does, such as keeping Pacemaker from starting.
-    private boolean addsErrors() {
-        return consequences(Consequence::isRegression).stream().anyMatch(each -> each.severity().filter(Severity.ERROR::equals)
-                .isPresent());
+        if (sentences.isEmpty() && !comparison.unknownImpact().isEmpty()) {
+            sentences.add("Quorate cannot rule out an interruption.");
+        }
+        return comparison.interruptsNothing() ? List.of("Applying the change interrupts no service.") : sentences;
     }
 
     private void heading(String title, List<?> content) {

@@ -24,6 +24,9 @@ public final class ConfigurationValues {
     public static final Set<String> RUN_TIME =
             Set.of("cluster-infrastructure", "cluster-name", "dc-version", "have-watchdog", "last-lrm-refresh");
 
+    /// The option under which a reference to a shared set or pair is listed.
+    static final String SHARED = "shared";
+
     private static final Map<String, String> SETS =
             Map.of("instance_attributes", "", "cluster_property_set", "", "meta_attributes", "meta ", "utilization",
                     "utilization ");
@@ -162,9 +165,9 @@ public final class ConfigurationValues {
         String rule = part.children().stream().filter(child -> child.name().equals("rule")).map(child -> " if " + text(child))
                 .collect(Collectors.joining());
         String score = part.attribute("score").filter(text -> !text.equals("0")).map(text -> " (score " + text + ")").orElse("");
-        part.attribute("id-ref").filter(id -> !id.isEmpty()).ifPresent(id -> put(own, scope.key("shared", ""), id));
+        part.attribute("id-ref").filter(id -> !id.isEmpty()).ifPresent(id -> put(own, scope.key(SHARED, ""), id));
         part.children().stream().filter(child -> child.name().equals("nvpair")).forEach(pair -> {
-            String name = pair.attribute("name").filter(text -> !text.isEmpty()).orElse("shared");
+            String name = pair.attribute("name").filter(text -> !text.isEmpty()).orElse(SHARED);
             if (!part.name().equals("cluster_property_set") || !RUN_TIME.contains(name)) {
                 put(own, scope.key(name, rule + score),
                         pair.attribute("value").filter(text -> !text.isEmpty()).or(() -> pair.attribute("id-ref")).orElse(""));

@@ -1,13 +1,11 @@
 package org.quorate.export.change;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.quorate.text.DataFile;
-import org.quorate.text.Names;
 
 /// The way to change one setting outside the CIB, from the table that the runner reads too.
 ///
@@ -59,20 +57,5 @@ public record SettingProcedure(Need need, boolean isImpactKnown, Method method, 
             }
         }
         return Optional.empty();
-    }
-
-    /// Names, in a sentence, the changed settings whose effect Quorate neither simulates nor checks.
-    public static Optional<String> unknownImpact(List<ObjectChange> changes) {
-        List<String> settings = new ArrayList<>();
-        for (ObjectChange change : changes) {
-            boolean isOfSbd = Differences.isOfSbd(change);
-            // A corosync.conf that only one side has is unknown to the other, and does not change.
-            if (isOfSbd || change.part() == ObjectChange.Part.COROSYNC && change.kind() == ObjectChange.Kind.CHANGED) {
-                change.values().stream().map(ValueChange::name).filter(name -> !of(isOfSbd ? SBD + name : name).isImpactKnown())
-                        .forEach(settings::add);
-            }
-        }
-        return settings.isEmpty() ? Optional.empty()
-                : Optional.of("Quorate does not know the full impact of changing %s.".formatted(Names.listed(settings, settings.size())));
     }
 }

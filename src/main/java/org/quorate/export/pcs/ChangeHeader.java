@@ -54,6 +54,8 @@ record ChangeHeader(ScriptText text, CorosyncChange corosync, List<String> secre
             case CorosyncChange.JOIN -> corosync.joinsStopped()
                     ? "configures fencing, %s, adds the new nodes, and %s".formatted(stopping, starting)
                     : "configures fencing, then adds and starts the new nodes; a rule keeps resources off them until the push";
+            case ScsiDeviceUpdates.ADD -> "adds disks to the fence devices without a restart; every node must have these disks";
+            case ScsiDeviceUpdates.REMOVE -> "removes disks from the fence devices without a restart";
             case ManualSteps.BUILD ->
                     "shows the plan for the running cluster, or for the CIB file that follows; writes new.xml and changes nothing";
             case ManualSteps.PUSH -> "applies new.xml without asking, so read the plan first";

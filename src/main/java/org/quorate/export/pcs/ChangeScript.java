@@ -25,7 +25,7 @@ import org.quorate.export.change.AttributeStages;
 import org.quorate.export.change.ObjectChange;
 import org.quorate.export.change.ObjectKey;
 import org.quorate.export.change.RemovedNodes;
-import org.quorate.export.change.SettingProcedure;
+import org.quorate.export.change.UnknownImpact;
 import org.quorate.export.cib.CibElements;
 import org.quorate.export.cib.PacemakerTarget;
 import org.quorate.export.pcs.command.Adapted;
@@ -78,6 +78,7 @@ public final class ChangeScript {
     private final List<String> secretParameters;
     private final Optional<JoinText> join;
     private final CorosyncChange corosync;
+    private final ScsiDeviceUpdates disks;
     private final Secrets secrets;
     private final Spelling spelling;
     private final ScriptText text = new ScriptText();
@@ -91,22 +92,24 @@ public final class ChangeScript {
         after = stored.asSecrets(later);
         List<OperatorSetting> endedBySteps = OperatorSettings.endedBySteps(kept, before, after, status);
         this.kept = kept.stream().filter(each -> !isAmong(endedBySteps, each)).toList();
-        Design withoutKept = OperatorSettings.hide(kept, before);
+        disks = ScsiDeviceUpdates.between(before.topology(), after.topology(), status);
+        Design withoutKept = disks.duringPush(OperatorSettings.hide(kept, before));
         Design deployed = OperatorSettings.keep(kept, after);
         ended = OperatorSettings.missingIn(deployed, before).stream().filter(each -> !isAmong(kept, each)).toList();
         renames = Renames.between(Facts.of(before.topology()), Facts.of(after.topology()));
         removedNodes = RemovedNodes.between(before.topology(), after.topology());
         this.options = options;
         runner = new RunnerCall(text, options.runner());
-        unknownImpact = SettingProcedure.unknownImpact(changes).stream().toList();
+        unknownImpact = UnknownImpact.of(changes, earlier.topology(), later.topology()).sentence().stream().toList();
         version = Adapted.versionOf(after, options.target());
         Side old = side(withoutKept);
-        Side now = side(after);
+        Design wanted = disks.duringPush(after);
+        Side now = side(wanted);
         whole = now.plan();
         cluster = (before.topology().cluster().name().isBlank() ? whole : old.plan()).cluster();
         corosync = new CorosyncChange(before, after, version);
         Map<String, List<String>> joining = corosync.joining();
-        Design toPush = corosync.leavesLast() ? LeavingNodesDesign.meanwhile(withoutKept, after, corosync.departure()) : after;
+        Design toPush = corosync.leavesLast() ? LeavingNodesDesign.meanwhile(withoutKept, wanted, corosync.departure()) : wanted;
         Side pushed = corosync.leavesLast() ? side(toPush) : now;
         afterRemoval = corosync.leavesLast() ? parts(pushed, now, RenamedProperties.NONE) : List.of();
         Side meanwhile = joining.isEmpty() ? old : side(JoiningNodesDesign.meanwhile(withoutKept, toPush, joining.keySet()));
@@ -177,7 +180,8 @@ public final class ChangeScript {
     /// The commands for the CIB take longest, and only changes of other elements, such as node entries, can lack them.
     private static ManualSteps procedure(Design before, Design after, List<ObjectChange> changes, Optional<Observed> status) {
         List<ObjectChange> ofCib = changes.stream().filter(change -> change.part() == ObjectChange.Part.CIB).toList();
-        BooleanSupplier pushes = () -> ofCib.stream().anyMatch(change -> change.key().type() != ObjectKey.Type.OTHER)
+        boolean updatesDisks = !ScsiDeviceUpdates.between(before.topology(), after.topology(), status).isEmpty();
+        BooleanSupplier pushes = () -> !updatesDisks && ofCib.stream().anyMatch(change -> change.key().type() != ObjectKey.Type.OTHER)
                 || !ofCib.isEmpty() && !new ChangeScript(before, after, changes, List.of(), status, ExportOptions.DEFAULT).parts.isEmpty();
         return new ManualSteps(before, after, status, CorosyncChange.of(before, after), pushes,
                 remoteNodeSteps(before, after, Optional.empty()).all());
@@ -255,6 +259,7 @@ public final class ChangeScript {
             return text.result(manualSteps.asLeftOut(steps.manual()));
         }
         variables(functions);
+        disks.write(text, spelling);
         new CorosyncText(corosync, text, spelling).write(afterRemoval);
         if (!parts.isEmpty()) {
             join.ifPresent(nodes -> nodes.write(text));

@@ -46,10 +46,12 @@ final class ManualSteps {
         List<List<ManualStep>> groups = List.of(hardware.all(), hardware.outdatedOutlets(), addresses.all(),
                 new HostPreparation(before.topology(), after.topology(), corosync).steps(), sbdPreparation(),
                 new ManagingSteps(before, after, status).all(), ofRemoteNodes);
+        ScsiDeviceUpdates disks = ScsiDeviceUpdates.between(before.topology(), after.topology(), status);
 
         add(at(Moment.BEFORE, groups));
         corosync.downtime(Facts.of(before.topology(), status)).ifPresent(downtime -> add(List.of(ManualStep
                 .before("Plan for downtime: %s %s".formatted(downtime, corosync.whyNodesLeaveFirst().orElse("")).strip()))));
+        run(ScsiDeviceUpdates.ADD, disks.needs(ScsiDeviceUpdates.ADD));
         run(CorosyncChange.LIVE, !corosync.leavesLast() && !corosync.commandsOf(CorosyncChange.LIVE).isEmpty());
         stopAt(Position.BEFORE_JOIN);
         run(CorosyncChange.JOIN, !corosync.joining().isEmpty() && !corosync.joinsStopped());
@@ -59,6 +61,7 @@ final class ManualSteps {
             run(BUILD, true);
             run(PUSH, true);
         }
+        run(ScsiDeviceUpdates.REMOVE, disks.needs(ScsiDeviceUpdates.REMOVE));
         add(at(Moment.AFTER, List.of(ofFenceAddresses)));
         run(CorosyncChange.LIVE, corosync.leavesLast());
         stopAt(Position.AFTER_PUSH);

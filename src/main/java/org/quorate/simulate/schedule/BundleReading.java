@@ -24,7 +24,7 @@ final class BundleReading {
         this.reading = reading;
     }
 
-    private static Optional<XmlElement> engine(XmlElement bundle) {
+    static Optional<XmlElement> engine(XmlElement bundle) {
         return ENGINES.stream().flatMap(name -> CibTree.children(bundle, name)).findFirst();
     }
 

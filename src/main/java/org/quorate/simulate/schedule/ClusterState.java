@@ -272,10 +272,10 @@ public final class ClusterState {
         return withAttributes(node, Map.of("fail-count-" + resource + "#start_0", "INFINITY"));
     }
 
-    /// Resources whose parameters have changed: they are stopped and started with the new ones.
-    public ClusterState restarting(Collection<String> resources) {
+    /// Marks running instances that must stop and start again, such as those with new parameters.
+    public ClusterState restarting(Collection<String> instances) {
         List<Activity> changed = new ArrayList<>(activities);
-        problem.items.stream().filter(item -> item.isPrimitive() && resources.contains(item.base) && !changed.get(item.index).nodes().isEmpty())
+        problem.items.stream().filter(item -> instances.contains(item.id) && !changed.get(item.index).nodes().isEmpty())
                 .forEach(item -> changed.set(item.index, changed.get(item.index).marked(Activity.Mark.STOP)));
         return consistent(nodes, changed);
     }

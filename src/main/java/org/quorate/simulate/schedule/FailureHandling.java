@@ -1,12 +1,7 @@
 package org.quorate.simulate.schedule;
 
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import org.quorate.analysis.expressions.RuleContext;
-import org.quorate.cib.XmlElement;
-import org.quorate.model.CibBoolean;
 
 /// What the configuration says to do when an operation fails.
 ///
@@ -17,13 +12,11 @@ final class FailureHandling {
     record Response(OnFail onFail, Role role) {
     }
 
-    private final CibTree cib;
-    private final NameValues sets;
+    private final ConfiguredOperations operations;
     private final ClusterOptions options;
 
     FailureHandling(CibTree cib, NameValues sets, ClusterOptions options) {
-        this.cib = cib;
-        this.sets = sets;
+        operations = new ConfiguredOperations(cib, sets);
         this.options = options;
     }
 
@@ -34,15 +27,7 @@ final class FailureHandling {
 
     Response response(Found found, Operation operation) {
         Item item = found.item;
-        Map<String, String> meta = new HashMap<>();
-        RuleContext about = RuleContext.ofAgent(RuleElements.agent(item.xml),
-                new RuleContext.Action(operation.task(), operation.interval()));
-        cib.section("op_defaults").ifPresent(defaults -> sets.addTo(meta, defaults, "meta_attributes", null, false, about));
-        Optional<XmlElement> entry = entry(item, operation);
-        entry.ifPresent(op -> {
-            sets.addTo(meta, op, "meta_attributes", null, true, about);
-            meta.putAll(op.attributes());
-        });
+        Map<String, String> meta = operations.options(item, operation.task(), operation.interval());
         OnFail wanted = wanted(item, operation, meta.get("on-fail"));
         Role role = wanted == OnFail.STOP || wanted == OnFail.FENCE && !options.fencing() ? Role.STOPPED : Role.UNKNOWN;
         OnFail onFail = wanted == OnFail.FENCE && !options.fencing() ? OnFail.STOP : wanted;
@@ -63,25 +48,13 @@ final class FailureHandling {
         return new Response(onFail == null ? OnFail.RECOVER : onFail, after);
     }
 
-    private List<XmlElement> operations(Item item) {
-        return CibTree.children(item.xml, "operations").map(cib::resolved).filter(operations -> operations != null)
-                .flatMap(operations -> operations.children().stream()).filter(op -> op.name().equals("op")).toList();
-    }
-
-    private Optional<XmlElement> entry(Item item, Operation operation) {
-        return operations(item).stream().filter(op -> op.attribute("name").filter(operation.task()::equals).isPresent()
-                && MetaValues.millis(CibTree.text(op, "interval")) == operation.interval()
-                && op.attribute("enabled").filter(CibBoolean::isFalse).isEmpty()).findFirst();
-    }
-
     private @org.jspecify.annotations.Nullable OnFail wanted(Item item, Operation operation, @org.jspecify.annotations.Nullable String text) {
         if (operation.task().equals("stop") && text != null && List.of("standby", "demote", "stop").contains(text.toLowerCase(java.util.Locale.ROOT))) {
             return null;
         }
         if (operation.task().equals("demote") && text == null) {
-            return operations(item).stream().filter(op -> op.attribute("name").filter("monitor"::equals).isPresent()
-                            && Role.of(CibTree.text(op, "role")) == Role.PROMOTED && MetaValues.millis(CibTree.text(op, "interval")) > 0
-                            && op.attribute("enabled").filter(CibBoolean::isFalse).isEmpty())
+            return operations.enabled(item).stream().filter(op -> op.attribute("name").filter("monitor"::equals).isPresent()
+                            && Role.of(CibTree.text(op, "role")) == Role.PROMOTED && ConfiguredOperations.interval(op) > 0)
                     .flatMap(op -> op.attribute("on-fail").stream()).filter(value -> !value.equalsIgnoreCase("demote")).findFirst()
                     .map(OnFail::of).orElse(null);
         }

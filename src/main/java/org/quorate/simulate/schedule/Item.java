@@ -70,6 +70,7 @@ final class Item {
     boolean connection;
     boolean insideRemotes;
     boolean fenceDevice;
+    boolean needsUnfencing;
     boolean migratable;
     boolean exclusive;
     Requires requires = Requires.QUORUM;

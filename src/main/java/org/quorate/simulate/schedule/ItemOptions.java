@@ -40,6 +40,8 @@ final class ItemOptions {
         });
         item.fenceDevice = item.xml.attribute("class").filter("stonith"::equalsIgnoreCase).isPresent();
         item.requires = requires(item, text(item, "requires").orElse(""));
+        item.needsUnfencing = item.requires == Item.Requires.FENCING && text(item, "requires").filter("fencing"::equals).isEmpty()
+                && options.unfencing();
         item.failureTimeoutMillis = MetaValues.millis(item.meta.get("failure-timeout"));
         if (item.connection && !item.meta.containsKey("container")) {
             reconnect(item);

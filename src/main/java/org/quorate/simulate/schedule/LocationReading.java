@@ -115,10 +115,7 @@ final class LocationReading {
     }
 
     private Map<String, String> parameters(Item item, SchedulerNode node) {
-        Map<String, String> parameters = new HashMap<>();
-        sets.addTo(parameters, item.xml, "instance_attributes", null, false,
-                RuleContext.ofNode(name -> attributes.value(node.index(), name)));
-        return parameters;
+        return sets.parameters(item, RuleContext.ofNode(name -> attributes.value(node.index(), name)));
     }
 
     private static Role limit(@Nullable String role) {

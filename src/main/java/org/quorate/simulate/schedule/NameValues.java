@@ -2,6 +2,7 @@ package org.quorate.simulate.schedule;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +46,15 @@ final class NameValues {
                 add(values, set, overwrite);
             }
         }
+    }
+
+    /// Returns the parameters of a resource, with those that it inherits from its group, clone or bundle.
+    Map<String, String> parameters(Item item, RuleContext about) {
+        Map<String, String> values = new HashMap<>();
+        for (Item each = item; each != null; each = each.parent) {
+            addTo(values, each.xml, "instance_attributes", null, false, about);
+        }
+        return values;
     }
 
     private void add(Map<String, String> values, XmlElement set, boolean overwrite) {

@@ -30,10 +30,15 @@ final class NodeAttributes {
     }
 
     @Nullable String value(int node, @Nullable String name) {
-        SchedulerNode of = nodes.get(node);
         if (name == null || !known[node] && name.startsWith("#") && !name.equals("#kind")) {
             return null;
         }
+        return valueWhenUp(node, name);
+    }
+
+    /// A node that is up has a name and an id, even without an entry.
+    @Nullable String valueWhenUp(int node, String name) {
+        SchedulerNode of = nodes.get(node);
         return new BuiltInAttributes(of.name(), of.id(), of.kind(), of.id().equals(dc), cluster).value(name, each -> own(node, each));
     }
 

@@ -348,6 +348,11 @@ public final class SchedulingProblem {
         return item(instance).filter(item -> item.connection && item.parent == null && item.meta.containsKey("internal-rsc")).isPresent();
     }
 
+    /// Whether only the status has an instance.
+    public boolean isOrphan(String instance) {
+        return item(instance).filter(item -> item.orphan).isPresent();
+    }
+
     public boolean isConnection(String instance) {
         return item(instance).filter(item -> item.connection).isPresent();
     }

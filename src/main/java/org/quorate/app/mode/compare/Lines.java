@@ -202,10 +202,16 @@ record Lines(Compared compared, Set<String> toggled, boolean whole) {
             moves.forEach(move -> inside.add(new Line.Said("", move.kind().word().toLowerCase(java.util.Locale.ROOT),
                     move.resource() + " (" + move.places() + ")" + move.why().map(cause -> ", after " + cause).orElse(""), "")));
             inside.addAll(changed(reasons.acting()));
-            group(lines, MOVES,
-                    interrupted == 0 ? "Pushing the CIB interrupts no service"
-                            : "Pacemaker interrupts " + Count.of(interrupted, "resource"),
-                    "mdi2r-restart", interrupted == 0 ? "ok-icon" : "warning-icon", moves.size() > MOST_MOVES, inside);
+            String heading = "Pacemaker interrupts " + Count.of(interrupted, "resource");
+            String style = "warning-icon";
+            if (impact.interruptsNothing()) {
+                heading = "Pushing the CIB interrupts no service";
+                style = "ok-icon";
+            } else if (interrupted == 0) {
+                heading = "Pacemaker plans no interruption, but Quorate cannot rule one out";
+                style = "unknown-icon";
+            }
+            group(lines, MOVES, heading, "mdi2r-restart", style, moves.size() > MOST_MOVES, inside);
         }
     }
 
