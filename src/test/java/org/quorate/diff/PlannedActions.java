@@ -10,6 +10,8 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.quorate.OnlineCib;
 import org.quorate.RealTool;
@@ -66,16 +68,16 @@ final class PlannedActions {
             if (names != null) {
                 recorded = recorded.replaceAll("<lrm_rsc_op id=\"%s(:\\d+)?_last_0\"".formatted(Pattern.quote(resource.name())),
                         "$0 op-force-restart=\" %s \" op-restart-digest=\"%s\"".formatted(String.join(" ", names),
-                                digest(resource, names)));
+                                digest(names, resource::parameter)));
             }
         }
         return recorded;
     }
 
-    private static String digest(Primitive resource, List<String> parameters) {
+    static String digest(List<String> parameters, Function<String, Optional<String>> values) {
         StringBuilder xml = new StringBuilder(" <parameters");
         for (String name : parameters) {
-            resource.parameter(name).ifPresent(value -> xml.append(" %s=\"%s\"".formatted(name, value)));
+            values.apply(name).ifPresent(value -> xml.append(" %s=\"%s\"".formatted(name, value)));
         }
         try {
             return HexFormat.of().formatHex(MessageDigest.getInstance("MD5").digest((xml + "/>\n").getBytes(StandardCharsets.UTF_8)));
