@@ -4,6 +4,7 @@
 #   STRANGER=HOST  pcs has not logged in to that host; the password is "right"
 #   PCSD_DOWN=NODE pcsd does not answer on that cluster node
 #   FROZEN=yes     Pacemaker does nothing
+#   PENDING=yes    Pacemaker cannot finish its actions before a push
 #   UNSTABLE=yes   the wait after a push fails
 #   FENCED=NODE    the status after a push reports that the node was fenced
 export CIB_file=$PWD/live.xml CALLS=$PWD/calls TOOLS=$PATH
@@ -45,10 +46,15 @@ if [[ $1 == --refresh ]]; then
     [[ -n ${FROZEN-} ]] || cibadmin --delete-all --force --xpath "//lrm_resource[@id='$3']"
 elif [[ $1 != --wait ]]; then
     exec crm_resource "$@"
+elif [[ -n ${PENDING-} ]] && ! grep -q cib-push "$CALLS"; then
+    echo 'Pending actions:'
+    exit 124
 elif [[ -n ${UNSTABLE-} ]] && grep -q 'cib-push new.xml' "$CALLS"; then
     exit 1
 elif [[ -z ${FROZEN-} ]]; then
     "${0%/*}/settle"
+    # A new remote or guest node comes online with the next transition.
+    if grep -q 'type="remote"\|name="remote-node"' "$CIB_file"; then "${0%/*}/settle"; fi
 fi
 END
 

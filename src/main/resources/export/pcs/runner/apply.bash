@@ -7,6 +7,7 @@ readonly UNFINISHED='id="(joining|[^"]*-stopped-for-removal|[^"]*-held-for-stage
 keep_former() {
     if [[ -e $FORMER || -n $OFFLINE && ! -e $OFFLINE ]]; then return; fi
     cp before.xml "$FORMER"
+    helper changed-settings before.xml new.xml >"$FORMER.settings"
     capture cp hidden "$RUN_DIR" || true
     if is_change; then say "The present configuration is saved as $FORMER."; else show_way_back >/dev/null; fi
 }
@@ -24,7 +25,7 @@ show_way_back() {
     if [[ ! -e $FORMER ]]; then return; fi
     if is_change; then
         file=$(finished_backup "$START_DIR"/former-*.xml)
-        say "To roll back (also undoes later changes by others): bash ${SELF@Q} back ${file@Q}"
+        say "To roll back (shows a plan first): bash ${SELF@Q} back ${file@Q}"
         return
     fi
     file=$(finished_backup "${saved[@]}")
@@ -78,6 +79,7 @@ To finish, $TO_FINISH."
 
 # shellcheck disable=SC2034  # on_exit reads CHANGED
 push() {
+    require_idle
     forget_departed_before_push
     if [[ -z $OFFLINE ]]; then must helper stages before.xml new.xml; fi
     keep_former
@@ -119,12 +121,10 @@ wait_for_complete_configuration() {
     fi
 }
 
-# The push of a change script reports a service that is down, but exits with 0: users rely on that status.
-# Its verify fails.
 verify_cluster() {
     wait_for_complete_configuration
     require_watchdogs present "${WATCHED[@]}"
-    if is_change; then report_status state-before.xml only-fencing; else report_status state-before.xml; fi
+    report_status state-before.xml
 }
 
 # Checks on the hosts whatever could stop the run later, or make its result unsafe.

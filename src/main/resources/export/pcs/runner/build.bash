@@ -77,6 +77,15 @@ Run the script on an online node, or start the cluster with 'pcs cluster start -
     fi
 }
 
+# The first call tells whether the cluster runs at all.
+read_idle_cluster() {
+    read_present
+    if ! is_live; then return; fi
+    require_idle
+    rm before.xml
+    read_present
+}
+
 # read_cib_file SOURCE COPY
 read_cib_file() {
     CIB_file=$1 cibadmin --query >"$2" 2>/dev/null || stop "$1 is not a CIB that this Pacemaker can read."
@@ -110,6 +119,7 @@ build_from_design() {
 build_from_backup() {
     if ! is_change; then capture cp "${BACK%/*}/hidden" . || true; fi
     read_cib_file "$BACK" former.xml
+    capture cp "$BACK.settings" ended || : >ended
     must helper back before.xml former.xml new.xml
 }
 
@@ -132,7 +142,7 @@ sbd_runs() {
 }
 
 build() {
-    read_present
+    read_idle_cluster
     if [[ -n $BACK ]]; then build_from_backup; else build_from_design; fi
     complete_copy
 }

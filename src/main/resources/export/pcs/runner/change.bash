@@ -35,7 +35,7 @@ build_change() {
     if [[ -n ${1-} ]]; then
         OFFLINE=$(cd "$START_DIR" && realpath -e -- "$1") || stop "Specify a CIB file, or none to read the cluster."
     fi
-    read_present
+    read_idle_cluster
     must helper start-change before.xml new.xml
     ADVICE="If the cluster differs from the old design, create the script again from the cluster's files."
     run_commands configuration
@@ -80,14 +80,16 @@ push_change() {
     show_way_back
 }
 
-# back_change FILE: restores a saved configuration, apart from what agents write.
-# shellcheck disable=SC2034  # other parts of the runner read BACK
+# back_change FILE: restores a saved configuration, apart from what agents and operators have set since.
+# shellcheck disable=SC2034  # other parts of the runner read BACK and APPROVAL
 back_change() {
     BACK=$(cd "$START_DIR" && realpath -e -- "${1-}" 2>/dev/null) || stop 'Specify the file that push has saved.'
     build
     show_plan
     find_watched
     rm -f "$RECORD.plan" "$RECORD.nodes" "$RECORD.restarts"
+    if ((IMPACT != NO_CHANGE)); then read_announcements effects; fi
+    if [[ -t 0 ]]; then APPROVAL=''; fi
     apply
     if has_joining_rule new.xml; then
         say "The new cluster nodes stay empty. To let them run resources: pcs constraint remove joining-nodes"
@@ -129,6 +131,7 @@ run_function() {
     case $1 in
         build | push | verify | back) "$1_change" "${@:2}" ;;
         *)
+            if read_status state.xml 2>/dev/null; then require_idle; fi
             remember_status
             "$1"
             remember_function "$1"

@@ -19,7 +19,6 @@ def finish(old_file, new_file, salt):
     """Rewrites new_file as the present CIB with the new configuration. Prints a note for each switch that is kept.
 
     The copy of a change script began as the present configuration, so it lacks only what the script has removed.
-    The rollback of a change script also reverts what operators have set since the push.
     """
     tree, built = ET.parse(old_file), cib.parse_with_comments(new_file).getroot()
     root = tree.getroot()
@@ -33,8 +32,7 @@ def finish(old_file, new_file, salt):
     if not cib.IS_CHANGE:
         require_no_placeholder(new)
         keep_nodes(new, old)
-    if not (cib.IS_CHANGE and cib.IS_ROLLBACK):
-        operators.keep(new, old)
+    operators.keep(new, old)
     if not cib.IS_CHANGE:
         history.keep_spellings(new, old)
     cib.release_held_values(new)

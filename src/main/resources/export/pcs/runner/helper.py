@@ -10,6 +10,7 @@ import hosts
 import joining
 import leftovers
 import membership
+import operators
 import plan
 import prediction
 import reliance
@@ -29,6 +30,7 @@ COMMANDS = {
     "set-entries-aside": workcopy.set_entries_aside,
     "restore-entries": workcopy.restore_entries,
     "back": workcopy.start_from_backup,
+    "changed-settings": operators.show_changed,
     "adapt-embedded": workcopy.adapt_embedded,
     "restore-agents": workcopy.restore_agents,
     "verify": workcopy.verify,

@@ -105,7 +105,7 @@ run_guarded() {
 main() {
     APPROVAL='' BACK='' OFFLINE='' MODE='' KEYS_IN_PLACE=${REMOTE_KEYS-} CONFIRMED='' ALL_CONFIRMED=''
     IMPACT=$NO_CHANGE CURRENT_STEP='' CHANGED='' ADVICE='' FRESH='' FORMING='' NEEDS_AUTH='' LEAVING=''
-    REPORTED=''
+    REPORTED='' ACCEPTS_PENDING=''
     MISSING=() MISSING_AGENTS=() JOINING=() RETIRED=() WATCHED=() SALT=$RANDOM$RANDOM$RANDOM
     if is_change; then run_function "$@"; else run_guarded "$@"; fi
 }

@@ -44,13 +44,58 @@ def settings_of(kind, name, owner):
     ]
 
 
+def is_ban_or_move(constraint):
+    return constraint.get("id").startswith("cli-")
+
+
 def bans_and_moves(configuration):
     """Returns those that are not to end, and that the commands of the script do not know."""
     return [
         constraint
         for constraint in configuration.findall("constraints/rsc_location")
-        if constraint.get("id").startswith("cli-") and not is_ended("constraint", constraint.get("id"))
+        if is_ban_or_move(constraint) and not is_ended("constraint", constraint.get("id"))
     ]
+
+
+def values_in(configuration):
+    """Returns the values of the settings, by the words with which the list ENDED names them."""
+    locations = configuration.findall("constraints/rsc_location")
+    values = {("constraint", each.get("id")): each.get("node", "") for each in locations if is_ban_or_move(each)}
+    for (kind, name), owner in owners_in(configuration).items():
+        for pair in owner.findall(SET_TAGS[kind] + "/nvpair"):
+            if (kind, pair.get("name")) in cib.OPERATOR_SETTINGS and not cib.is_removal_stop(pair):
+                values.setdefault((kind, name, pair.get("name")), pair.get("value"))
+    return values
+
+
+def changed(old, new):
+    old_values, new_values = values_in(old), values_in(new)
+    return {key for key in {*old_values, *new_values} if old_values.get(key) != new_values.get(key)}
+
+
+def show_changed(old_file, new_file):
+    """Lists the settings that a push changes. They are the only ones that its rollback reverts."""
+    for key in sorted(changed(cib.read_configuration(old_file), cib.read_configuration(new_file))):
+        print(" ".join(filter(None, key)), end="\0")
+
+
+def remove_outdated(backup, present):
+    """Removes the settings that operators have changed or ended since the backup. keep then adds the present ones."""
+    outdated = changed(backup, present)
+    for constraint in bans_and_moves(backup):
+        if ("constraint", constraint.get("id")) in outdated:
+            backup.find("constraints").remove(constraint)
+    for (kind, name), owner in owners_in(backup).items():
+        for values, pair in settings_of(kind, name, owner):
+            if (kind, name, pair.get("name")) in outdated:
+                if (pair.get("name"), pair.get("value")) == ("is-managed", "false"):
+                    resume_monitors(owner)
+                values.remove(pair)
+
+
+def resume_monitors(resource):
+    for monitor in resource.findall(".//op[@name='monitor'][@enabled='false']"):
+        del monitor.attrib["enabled"]
 
 
 def keep(new, old):

@@ -22,6 +22,7 @@ Read from the environment, or asked for when needed: HACLUSTER_PASSWORD ${SECRET
 Settings: SETTLE_TIMEOUT=600 and REMOTE_TIMEOUT=120 seconds, BACKUP_DIR=${HOME:-/root}
           without REMOTE_TIMEOUT, a guest node also gets its remote-connect-timeout to boot
           ATTRIBUTE_TIMEOUT=120 seconds (or SETTLE_TIMEOUT, if set) for a node attribute that a new rule reads
+          CONFIRM_PENDING=yes to continue if the cluster still has pending actions after SETTLE_TIMEOUT
           SKIP_REMOTE_CHECK=yes if only other cluster nodes can reach a new remote node
 TEXT
 }

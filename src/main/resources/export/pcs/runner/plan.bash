@@ -3,6 +3,21 @@
 # The values of IMPACT, which are also the exit statuses of "helper plan"
 readonly NO_CHANGE=0 ONLY_ADDS=3 CHANGES=4 REMOVES=5
 
+# Precedes each plan and push, because a push aborts the present transition. If that migrates a VM, its guest is fenced.
+require_idle() {
+    local timeout=${SETTLE_TIMEOUT:-600}
+    if ! is_live || [[ -n $ACCEPTS_PENDING ]] || capture crm_resource --wait --timeout=3s; then return; fi
+    say "Pacemaker has pending actions. Waiting up to $timeout s (SETTLE_TIMEOUT) until the cluster is stable."
+    if capture crm_resource --wait --timeout="${timeout}s"; then return; fi
+    say "$(<output)
+The cluster is not stable after $timeout s. A push interrupts these actions, which can cause fencing." >&2
+    if [[ ${CONFIRM_PENDING-} != yes ]]; then
+        [[ -t 0 ]] || stop "Wait for them. If this change is what lets them finish, set CONFIRM_PENDING=yes."
+        ask_for continue 'Continue anyway?'
+    fi
+    ACCEPTS_PENDING=yes
+}
+
 # Writes what Pacemaker would do to the file "effects".
 predict_effects() {
     capture helper predict before.xml new.xml leaving.xml || stop "$(cat output && helper unmanaged state-before.xml)"
@@ -127,6 +142,7 @@ reread() {
 
 # The configuration or the status of a node may have changed while the script waited for approval.
 require_same_plan() {
+    require_idle
     reread before.xml
     complete_copy
     predict_effects

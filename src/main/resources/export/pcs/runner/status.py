@@ -142,6 +142,16 @@ def starts(state_file, resource, tasks=("start",)):
     }
 
 
+def was_to_restart(guest, vm, earlier_file):
+    """Whether this run's plan explains a start of the VM. verify has no plan, and follows manual steps."""
+    if not os.path.exists("effects") or vm not in active_resources(earlier_file):
+        return True
+    with open("effects", encoding="utf-8") as file:
+        actions = [line.split() for line in file if line.startswith("  > ") and not line.rstrip().endswith(" later")]
+    is_fenced = any(words[1] == "Fence" and guest in words for words in actions)
+    return not is_fenced and any(words[2] == vm and words[1] != "Migrate" for words in actions)
+
+
 def fencing(state_file, earlier_file):
     """Returns the nodes that were fenced as planned, and the lines that report all fencing.
 
@@ -154,9 +164,9 @@ def fencing(state_file, earlier_file):
     failed = {failure[0].rsplit("_", 2)[0] for failure in new_failures(state_file, earlier_file)}
     for node in ET.parse(state_file).findall("nodes/node[@id_as_resource]"):
         name, vm = node.get("name"), node.get("id_as_resource")
-        if name not in failed:
-            continue
-        if vm not in active_resources(state_file) or starts(state_file, vm) - starts(earlier_file, vm):
+        has_restarted = os.path.exists(earlier_file) and starts(state_file, vm) - starts(earlier_file, vm)
+        is_lost = name in failed and vm not in active_resources(state_file)
+        if is_lost or has_restarted and (name in failed or not was_to_restart(name, vm, earlier_file)):
             attempts.add((name, f"restart of {vm}"))
             fenced.append(name)
     planned = {name for name in announced("fence") if fenced.count(name) == 1}
@@ -176,11 +186,8 @@ def waits_to_reconnect(resource, state):
     return is_connection and resource.get("active") != "true" and not has_tried
 
 
-def require_running(state_file, earlier_file, only_fencing=False):
-    """Fails if something is down or was fenced. What was down before the run may stay down, unless it has failed.
-
-    With only_fencing, prints the same report, and fails only if a node was fenced unannounced.
-    """
+def require_running(state_file, earlier_file):
+    """Fails if something is down or was fenced. What was down before the run may stay down, unless it has failed."""
     state = ET.parse(state_file)
     earlier = set(outages(earlier_file)) if os.path.exists(earlier_file) else set()
     for failure in state.iter("failure"):
@@ -200,8 +207,4 @@ def require_running(state_file, earlier_file, only_fencing=False):
     if not any(line.startswith("  !") for line in lines):
         print(*report, "Everything else runs." if lines else "Everything runs.", sep="\n")
         return None
-    text = "\n".join(report + ["'crm_mon -1rf' shows failures, and 'crm_simulate -Ls' where resources may run."])
-    if not only_fencing or any(line.startswith("  !") for line in fenced):
-        return text
-    print(text)
-    return None
+    return "\n".join(report + ["'crm_mon -1rf' shows failures, and 'crm_simulate -Ls' where resources may run."])

@@ -74,6 +74,7 @@ def start_from_backup(old_file, former_file, new_file):
     require_cluster_nodes(old_file, [node.get("uname") for node in nodes if node.get("type") != "remote"])
     for parent in list(tree.iter()):
         parent[:] = [element for element in parent if not cib.is_transient(parent, element)]
+    operators.remove_outdated(tree.find("configuration"), cib.read_configuration(old_file))
     tree.write(new_file)
 
 

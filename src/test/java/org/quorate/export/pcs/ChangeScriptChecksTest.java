@@ -26,8 +26,9 @@ class ChangeScriptChecksTest {
     @TempDir
     private Path folder;
 
+    /// crm_simulate lists a remote node as online only once it has probed a service there.
     private static Designs cluster() {
-        return Designs.cluster().named("lab").nodes(2).links(1).fence("f1", "fence_xvm");
+        return Designs.cluster().named("lab").nodes(2).links(1).fence("f1", "fence_xvm").resource("job", "ocf:pacemaker:Dummy");
     }
 
     private static Designs withRemote(String name, String address, int port) {
@@ -99,7 +100,8 @@ class ChangeScriptChecksTest {
                     echo '[[ $1 == /etc/sysconfig/pacemaker ]] || exec cat "$@"; echo PCMK_cert_file=/etc/node.pem' | stand_in cat;""";
 
             assertRefused(push(certificates), "Nothing was pushed: far", "uses certificates", "SKIP_REMOTE_CHECK=yes");
-            assertThat(push("SKIP_REMOTE_CHECK=yes").exit()).isZero();
+            Outcome unchecked = push("SKIP_REMOTE_CHECK=yes");
+            assertThat(unchecked.exit()).as(unchecked.said()).isZero();
         }
     }
 

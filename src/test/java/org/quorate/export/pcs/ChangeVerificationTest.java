@@ -20,6 +20,7 @@ class ChangeVerificationTest {
 
     private static final String PUSH = "set -e; started; bash change.bash build >/dev/null; bash change.bash push";
     private static final String BUILD_AND_PUSH = "bash change.bash build; bash change.bash push";
+    private static final String UNFENCEABLE = "export PENDING=yes CONFIRM_PENDING=yes; ";
     private static final String VERIFY = "bash change.bash verify";
 
     @TempDir
@@ -122,7 +123,7 @@ class ChangeVerificationTest {
         ClusterOnAFile cluster = changing(cluster().property("stonith-timeout", "90s"));
         run(cluster, 0, "started; crm_simulate -x live.xml --node-fail=node2 --save-input live.xml");
 
-        Outcome pushed = run(cluster, 1, "export FENCED=node2; " + BUILD_AND_PUSH);
+        Outcome pushed = run(cluster, 1, "export FENCED=node2; " + UNFENCEABLE + BUILD_AND_PUSH);
 
         assertThat(pushed.said()).contains("Fence (reboot) node2", "node2 was fenced, as the plan announced", "The change is applied")
                 .doesNotContain("roll back", "left unchanged");
@@ -136,7 +137,8 @@ class ChangeVerificationTest {
         ClusterOnAFile cluster = changing(before, withRemote("127.0.0.2").param("far", "reconnect_interval", "300s").property("batch-limit",
                 "5"));
         String inject = "crm_simulate -x live.xml --op-inject=%s@node1=1 --save-input live.xml; ";
-        run(cluster, 1, "started; settle; " + inject.formatted("far_monitor_30000") + "export FENCED=far; " + BUILD_AND_PUSH);
+        run(cluster, 1, "started; settle; " + inject.formatted("far_monitor_30000") + "export FENCED=far; " + UNFENCEABLE
+                + BUILD_AND_PUSH);
 
         assertThat(run(cluster, 0, "FENCED=far " + VERIFY).output()).contains("= resource far waits for its reconnect_interval");
         assertThat(run(cluster, 1, "FROZEN=yes " + VERIFY).error()).contains("! resource far has failed");
@@ -191,14 +193,14 @@ class ChangeVerificationTest {
     }
 
     @Test
-    void pushKeepsItsExitStatusIfANewServiceDoesNotStart() throws IOException {
+    void pushFailsIfANewServiceDoesNotStart() throws IOException {
         ClusterOnAFile cluster = changing(cluster().resource("cache", "ocf:pacemaker:Dummy").location("cache", "node1", "-INFINITY")
                 .location("cache", "node2", "-INFINITY"));
 
         Outcome pushed = cluster.run(PUSH);
 
-        assertThat(pushed.exit()).as(pushed.said()).isZero();
-        assertThat(pushed.output()).contains("! resource cache is not running");
+        assertThat(pushed.exit()).as(pushed.said()).isEqualTo(1);
+        assertThat(pushed.error()).contains("! resource cache is not running", "To roll back");
         assertThat(cluster.run("bash change.bash verify").exit()).isEqualTo(1);
     }
 
@@ -224,6 +226,56 @@ class ChangeVerificationTest {
 
         assertThat(fenced("reconnected.xml")).isEmpty();
         assertThat(fenced("restarted.xml")).contains("node inner was fenced");
+    }
+
+    @Test
+    void aGuestNodeCountsAsFencedIfItsVmRestartsAgainstThePlan() throws IOException {
+        RunnerFiles.copyPythonTo(folder);
+        Files.writeString(folder.resolve("before.xml"), status(7, ""));
+        Files.writeString(folder.resolve("restarted.xml"), status(12, ""));
+
+        Files.writeString(folder.resolve("effects"), "  > Migrate    vm  ( node2 -> node1 )\n");
+        assertThat(fenced("restarted.xml")).contains("! node inner was fenced");
+        Files.writeString(folder.resolve("effects"), "  > Move    vm  ( node2 -> node1 )\n");
+        assertThat(fenced("restarted.xml")).isEmpty();
+    }
+
+    @Test
+    void pendingActionsStopThePlanAndThePushUntilTheyAreConfirmed() throws IOException {
+        ClusterOnAFile cluster = changing(cluster().property("batch-limit", "5"));
+
+        assertThat(run(cluster, 1, "started; PENDING=yes bash change.bash build").error()).contains("Pending actions:", "CONFIRM_PENDING");
+        assertThat(run(cluster, 1, "bash change.bash build; PENDING=yes bash change.bash push").error()).contains("Pending actions:");
+        assertThat(cluster.cib()).doesNotContain("batch-limit");
+        run(cluster, 0, UNFENCEABLE + "bash change.bash push");
+    }
+
+    @Test
+    void backRevertsOnlyTheSettingsThatThePushHasChanged() throws IOException {
+        Designs after = cluster().meta("web", "target-role", "Started").meta("mail", "target-role", "Stopped").property("batch-limit", "5");
+        ClusterOnAFile cluster = changing(cluster().meta("web", "target-role", "Started"), after);
+        run(cluster, 0, "started; live node standby node1; live resource ban mail node1; settle; " + BUILD_AND_PUSH);
+
+        run(cluster, 0, """
+                live resource disable web; live node unstandby node1; live resource clear mail; live node standby node2
+                bash change.bash back former-*.xml""");
+
+        assertThat(run(cluster, 0, "crm_mon -1r").output()).contains("Node node2: standby", "Online: [ node1 ]")
+                .containsPattern("web.*Stopped \\(disabled\\)").containsPattern("mail.*Started node1");
+        assertThat(cluster.cib()).doesNotContain("batch-limit", "cli-ban");
+    }
+
+    @Test
+    void backAsksAtATerminal() throws IOException {
+        ClusterOnAFile cluster = changing(cluster().property("batch-limit", "5"));
+        run(cluster, 0, "started; " + BUILD_AND_PUSH);
+        String back = "python3 %s 'to continue: =>%%s' -- bash change.bash back former-*.xml"
+                .formatted(Path.of("src/test/realcluster/terminal").toAbsolutePath());
+
+        assertThat(run(cluster, 1, back.formatted("no")).said()).contains("Apply this plan?");
+        assertThat(cluster.cib()).contains("batch-limit");
+        run(cluster, 0, back.formatted("remove"));
+        assertThat(cluster.cib()).doesNotContain("batch-limit");
     }
 
     private static String status(int callOfStart, String failures) {

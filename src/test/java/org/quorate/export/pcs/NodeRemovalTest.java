@@ -17,6 +17,8 @@ import org.quorate.cli.Answer;
 
 /// A node leaves only when it is empty, and a new script finishes an interrupted removal. `RemovalOnAClusterTest` proves it on a cluster.
 class NodeRemovalTest {
+    private static final String UNFENCEABLE = "export PENDING=yes CONFIRM_PENDING=yes; "
+            + "crm_simulate -x live.xml --node-fail=oak1 --save-input lost.xml; cp lost.xml live.xml";
     private static final Path STAND_INS = Path.of("src/test/resources/export/pcs/removal-on-a-file.bash").toAbsolutePath();
     private static final List<String> CLUSTER_STEPS = List.of("standby", "destroy", "corosync.conf", "reload", "crm_node", "cib-push");
     private static final List<String> REMOTE_STEPS = List.of("cib-push", "cib-push", "refresh", "crm_node");
@@ -188,8 +190,7 @@ class NodeRemovalTest {
         succeed("sed -i 's/oak1/oak9/; s/nodeid: 1/nodeid: 9/' live.conf");
 
         assertThat(run("bash change.bash build").error()).contains("oak1 is not in corosync.conf, but is online");
-        assertThat(run("crm_simulate -x live.xml --node-fail=oak1 --save-input lost.xml; cp lost.xml live.xml; bash change.bash build")
-                .error()).contains("pcs stonith confirm oak1");
+        assertThat(run(UNFENCEABLE + "; bash change.bash build").error()).contains("pcs stonith confirm oak1");
     }
 
     @Test
@@ -265,7 +266,6 @@ class NodeRemovalTest {
         startWithout("oak1");
 
         assertRefusedAfter("stand_in crm_mon <<<'exit 102'", "Cannot read what runs on oak1");
-        assertRefusedAfter("crm_simulate -x live.xml --node-fail=oak1 --save-input lost.xml; cp lost.xml live.xml",
-                "It is unknown what runs on oak1");
+        assertRefusedAfter(UNFENCEABLE, "It is unknown what runs on oak1");
     }
 }
