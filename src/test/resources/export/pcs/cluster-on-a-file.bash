@@ -3,6 +3,7 @@
 # the output of crm_simulate. The file live.conf, if there is one, is the corosync.conf that pcs shows.
 #   STRANGER=HOST  pcs has not logged in to that host; the password is "right"
 #   PCSD_DOWN=NODE pcsd does not answer on that cluster node
+#   UNREACHABLE=NODE  pcs adds and starts that node, but it does not join
 #   FROZEN=yes     Pacemaker does nothing
 #   PENDING=yes    Pacemaker cannot finish its actions before a push
 #   UNSTABLE=yes   the wait after a push fails
@@ -59,7 +60,11 @@ fi
 END
 
 stand_in crm_node <<'END'
-echo "crm_node $*" >>"$CALLS"
+if [[ $1 == --partition ]]; then
+    sed -n 's/^pcs.* cluster node add \([^ ]*\).*/\1/p' "$CALLS" | grep -vxF "${UNREACHABLE-}" | paste -sd' '
+else
+    echo "crm_node $*" >>"$CALLS"
+fi
 END
 
 stand_in crm_mon <<'END'

@@ -4,7 +4,7 @@
 #   MISSED=yes    the controller misses the first request to forget oak1
 #   REFUSED=yes   pcs refuses to remove a cluster node
 export HERE=$PWD
-for name in pcs crm_resource; do mv "bin/$name" "bin/plain-$name"; done
+for name in pcs crm_resource crm_node; do mv "bin/$name" "bin/plain-$name"; done
 [[ -e running.conf ]] || cp live.conf running.conf
 
 stand_in changed <<'END'
@@ -42,6 +42,7 @@ if [[ $1 == --refresh ]]; then "$HERE/bin/changed" refresh; fi
 END
 
 stand_in crm_node <<'END'
+[[ $1 != --partition ]] || exec "$HERE/bin/plain-crm_node" "$@"
 if [[ $1 == --list ]]; then
     if [[ -n ${MISSED-} && $(grep -c crm_node "$HERE/changes") == 1 ]]; then echo '1 oak1 lost'; fi
     exit

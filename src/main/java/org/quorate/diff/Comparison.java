@@ -19,6 +19,7 @@ import org.quorate.export.pcs.OperatorSettings;
 import org.quorate.export.pcs.StepList;
 import org.quorate.finding.Severity;
 import org.quorate.model.Design;
+import org.quorate.model.Topology;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Checker;
 import org.quorate.rules.SurvivalCaveat;
@@ -44,6 +45,7 @@ public final class Comparison {
     private final Optional<ComparedDesigns> designs;
     private final Lazy<ApparentConsequences> apparent = new Lazy<>(() -> new ApparentConsequences(sides(), paperwork()));
     private final Lazy<List<ResourceMove>> moves = new Lazy<>(this::findMoves);
+    private final Lazy<Optional<String>> postponed = new Lazy<>(() -> judged().flatMap(this::findPostponed));
     private final Lazy<StepList> steps;
     private final Lazy<UnknownImpact> unknownImpact =
             new Lazy<>(() -> UnknownImpact.of(changes(), before().topology(), after().topology()));
@@ -136,6 +138,23 @@ public final class Comparison {
         return judged().map(both -> movesBetween(both.earlier(), both.later())).orElse(List.of());
     }
 
+    /// Pacemaker applies a change to an unmanaged resource once that is managed again.
+    private Optional<String> findPostponed(ComparedDesigns both) {
+        Topology later = OperatorSettings.allManaged(both.later().asWritten());
+        if (later.equals(both.later().asWritten())) {
+            return Optional.empty();
+        }
+        Topology earlier = OperatorSettings.allManaged(both.earlier().asWritten());
+        List<ResourceMove> whenManaged = movesBetween(Facts.of(earlier, both.earlier().observed()), Facts.of(later, both.later()
+                .observed()));
+        return Interruptions.postponed(moves(), whenManaged, before.topology());
+    }
+
+    /// Whether a service that should run has no node after the change.
+    public boolean losesServices() {
+        return judged().flatMap(both -> Interruptions.lostServices(moves(), both.later())).isPresent();
+    }
+
     List<ResourceMove> movesBetween(Facts earlier, Facts later) {
         return List.copyOf(new ResourceMoves(earlier, later, scripted.diskUpdates()).all());
     }
@@ -213,12 +232,14 @@ public final class Comparison {
         return Stream.concat(cautions().stream(), Interruptions.sentences(moves(), before.topology(), hazards()).stream()).toList();
     }
 
-    /// Names the nodes that wait for fencing, the services that stay stopped, and the settings of operators that the design brings back.
+    /// Names the nodes that wait for fencing, the services that stay stopped or are interrupted later, and the settings of operators that
+    /// the design brings back.
     public List<String> cautions() {
         List<String> sentences = new ArrayList<>();
         judged().ifPresent(both -> {
             sentences.addAll(Interruptions.pendingFencing(both.earlier(), both.later()));
             Interruptions.lostServices(moves(), both.later()).ifPresent(sentences::add);
+            postponed.get().ifPresent(sentences::add);
         });
         if (status.isPresent()) {
             OperatorSettings.missingIn(before, after).stream().filter(OperatorSetting::canBeKept).forEach(setting -> sentences.add(

@@ -110,6 +110,16 @@ public final class Interruptions {
                         .formatted(Names.listed(lost, lost.size())));
     }
 
+    /// Names the services that are interrupted only when maintenance ends.
+    static Optional<String> postponed(List<ResourceMove> atOnce, List<ResourceMove> whenManaged, Topology before) {
+        Set<String> announced = among(atOnce, before).stream().map(ResourceMove::resource).collect(Collectors.toSet());
+        List<String> names = among(whenManaged, before).stream().map(ResourceMove::resource).filter(name -> !announced.contains(name))
+                .distinct().toList();
+        return names.isEmpty() ? Optional.empty()
+                : Optional.of("Once maintenance has ended and everything is managed, this change interrupts %s."
+                        .formatted(Names.listed(names, NAMED)));
+    }
+
     private static Optional<String> outlook(FoundState found, String node) {
         List<String> waiting = found.onUncleanNodes().entrySet().stream().filter(each -> each.getValue().contains(node))
                 .map(Map.Entry::getKey).toList();

@@ -64,6 +64,7 @@ push_change() {
         stop 'Not pushed: run join first, then build again.'
     fi
     require_finished_before push
+    must have_joined
     require_same_plan
     read_status state-before.xml
     find_leaving

@@ -26,6 +26,7 @@
 #   HIDDEN             the names of the parameters that hold a secret in the old or the new design
 #   RENAMED            the kind, the old name and the new name of each renamed remote node, guest node and resource
 #   REMOVED_NODES      the nodes of every kind that the old version has and the new one lacks
+#   NEW_NODES          the cluster nodes that join
 #   PAUSED             the resources that manual steps disable before the push, and enable after it
 #   ENDED              the settings of operators that the runner does not keep, such as "node birch standby"
 #   for_joining        if cluster nodes join: the commands that must be applied first

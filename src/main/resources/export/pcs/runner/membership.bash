@@ -43,6 +43,28 @@ require_new_host() {
     show helper new-host before.xml "$@"
 }
 
+# require_shut_down NODE...: their addresses go to new nodes. pcs would otherwise add the old machine under the new name.
+require_shut_down() {
+    local name
+    for name; do
+        if is_authenticated "$name"; then
+            stop "The machine of $name still answers. Shut it down, and give its address to the new machine. \
+If both are the same machine, run: pcs host deauth ${name@Q}"
+        fi
+    done
+}
+
+# Fails unless all new cluster nodes are members. pcs checks only that their services have started.
+have_joined() {
+    local name members
+    for name in "${NEW_NODES[@]}"; do
+        read -ra members < <(crm_node --partition) || true
+        contains "$name" "${members[@]}" && continue
+        echo "$name has not joined. Check its addresses and firewall with 'corosync-cfgtool -s', and start it if necessary."
+        return 1
+    done
+}
+
 # set_node_id NAME ID: replaces the id that pcs has given to a node that has not started yet.
 set_node_id() {
     must helper set-node-id "$COROSYNC_CONF" "$@"

@@ -101,6 +101,7 @@ verify_change() {
     require_new_nodes_answer
     (report_status "$RECORD.xml") || status=1
     require_finished_before verify
+    must have_joined
     require_enabled_again
     must helper finished before.xml state.xml "$RECORD.restarts" "${REMOVED_NODES[@]}"
     for name in "${REMOVED_NODES[@]}"; do must is_forgotten "$name"; done

@@ -47,6 +47,32 @@ class RestartingChangesTest {
         return design.replace("/dev/mapper/b,/dev/mapper/c", disks.replaceAll("\\w", "/dev/mapper/$0").replace(' ', ','));
     }
 
+    @ParameterizedTest
+    @CsvSource({"'priority: 1', 'is-managed: false'", "'fence-reaction: panic', 'maintenance-mode: true'"})
+    void aRestartThatWaitsForTheEndOfMaintenanceIsAnnounced(String from, String to) throws IOException {
+        String before = DESIGN.replace(from, to);
+        String after = before.replace("Dummy\", ", "Dummy\", parameters: {state: /run/data}, ");
+
+        assertThat(diff(before, after, "text").out().replaceAll("\\s+", " ")).doesNotContain("interrupts no service")
+                .contains("everything is managed, this change interrupts data.");
+    }
+
+    @Test
+    void theRestartOfAVmInAManualStepIsAnnounced() throws IOException {
+        String guest = DESIGN.replace("priority: 1", "remote-node: kiosk, remote-addr: 192.0.2.70");
+
+        assertThat(diff(guest, guest.replace("2.70", "2.71"), "text").out()).startsWith("Review before applying")
+                .contains("The restart of data interrupts the services on kiosk.");
+    }
+
+    @Test
+    void aServiceThatLosesAllNodesIsNotCalledNoWorse() throws IOException {
+        String banned = DESIGN + "  constraints: [{location: ban, resource: data, rules: [{score: -INFINITY, expressions: "
+                + "[{attribute: '#kind', operation: eq, value: cluster}]}]}]\n";
+
+        assertThat(diff(DESIGN, banned, "text").out()).contains("no node can run data").doesNotContain("Nothing gets worse");
+    }
+
     @Test
     void aNewImageRestartsTheBundleAndItsService() throws IOException {
         String cib = Files.readString(Path.of("src/test/resources/diff/running/bundles.xml"));

@@ -98,6 +98,8 @@ class ReplacementOnAClusterTest {
                 assertWebRunsOn(cluster, List.of("join", "build").contains(function) ? "fir2" : "fir4");
             }
             assertSame(cluster, replaced);
+            // This is how a script notices that an old machine still has an address.
+            assertThat(cluster.output("fir1", "pcs pcsd status fir2")).contains("fir2: Online");
             assertThat(cluster.output("fir4", "crm_node --list").lines()).containsExactlyInAnyOrder("1 fir1 member", "4 fir4 member");
 
             swapsIds(cluster, replaced.replace("fir1, nodeId: 1", "fir1, nodeId: 4").replace("fir4, nodeId: 4", "fir4, nodeId: 1"));

@@ -152,7 +152,7 @@ record DiffText(Comparison comparison, Map<Consequence, List<ObjectChange>> caus
         if (goals > 0) {
             counts.add(Count.of(goals, "goal result"));
         }
-        String none = hidesProblems() ? "No simulated failure gets worse" : "Nothing gets worse";
+        String none = hidesProblems() || comparison.losesServices() ? "No simulated failure gets worse" : "Nothing gets worse";
         String end = comparison.hazards().isEmpty() ? "." : " once the change is complete.";
         return counts.isEmpty() ? none + end : "Worse afterwards: %s.".formatted(String.join(", ", counts));
     }
@@ -167,6 +167,9 @@ record DiffText(Comparison comparison, Map<Consequence, List<ObjectChange>> caus
         }
         if (!comparison.steps().outOfService().isEmpty()) {
             sentences.add("Hardware work takes %s out of service.".formatted(Ranges.of(comparison.steps().outOfService())));
+        }
+        if (sentences.isEmpty()) {
+            sentences.addAll(comparison.steps().cautions());
         }
         if (sentences.isEmpty() && !comparison.unknownImpact().isEmpty()) {
             sentences.add("Quorate cannot rule out an interruption.");

@@ -300,6 +300,7 @@ public final class ChangeScript {
         runner.array("HIDDEN", secretParameters.stream());
         runner.array("RENAMED", renames.words().stream());
         runner.array("REMOVED_NODES", removedNodes.names().stream());
+        runner.array("NEW_NODES", corosync.joining().keySet().stream());
         runner.array("PAUSED", paused.stream());
         runner.array("ENDED", withheld.stream());
         runner.ownWriters(ownWriters);

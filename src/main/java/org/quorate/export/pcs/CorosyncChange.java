@@ -183,6 +183,11 @@ public final class CorosyncChange {
                 .formatted(Names.listed(departure.names()), Count.of(remaining, "node"), reason));
     }
 
+    /// Returns the addresses that pass to new machines between the removal of their nodes and `join`.
+    List<Departure.Takeover> takeovers() {
+        return leavingFunction().filter(LIVE::equals).isPresent() ? departure.takeovers() : List.of();
+    }
+
     private Optional<String> leavingFunction() {
         return Stream.of(LIVE, STOPPED, JOIN).filter(function -> commandsOf(function).stream().anyMatch(Command::removesNodes)).findFirst();
     }

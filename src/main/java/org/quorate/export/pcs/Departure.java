@@ -29,6 +29,7 @@ import org.quorate.simulate.schedule.FreshStart;
 import org.quorate.simulate.schedule.LiveClusterState;
 import org.quorate.simulate.schedule.NodeState;
 import org.quorate.simulate.schedule.Startup;
+import org.quorate.text.Names;
 
 /// The cluster nodes that a change removes: what new nodes take over from them, and what stops if they leave before the push.
 ///
@@ -54,6 +55,29 @@ record Departure(Facts before, Facts after, List<String> names) {
             }
         }
         return reusedDevice().or(this::reusedId);
+    }
+
+    /// A new node that gets addresses of a leaving one.
+    record Takeover(String old, String heir, List<String> addresses) {
+
+        ManualStep step() {
+            return ManualStep.before("Unless they are the same machine, shut down %s and keep it off. Then give %s to %s."
+                    .formatted(old, Names.listed(addresses, addresses.size()), heir));
+        }
+    }
+
+    /// Omits the nodes that are known to be on the same machine.
+    List<Takeover> takeovers() {
+        List<Takeover> takeovers = new ArrayList<>();
+        for (ClusterNode old : nodes()) {
+            for (ClusterNode node : newNodes()) {
+                List<String> shared = sharedAddresses(old, node);
+                if (!shared.isEmpty() && !isSameMachine(old, node)) {
+                    takeovers.add(new Takeover(old.name(), node.name(), shared));
+                }
+            }
+        }
+        return takeovers;
     }
 
     /// Whether a new node has the machine or an address of one that leaves, so that it cannot be checked before.
@@ -115,12 +139,19 @@ record Departure(Facts before, Facts after, List<String> names) {
     }
 
     private Optional<String> sharedHardware(ClusterNode old, ClusterNode node) {
-        HardwareMatch match = new HardwareMatch(before.topology(), after.topology());
-        if (old.machine().isPresent() && old.machine().map(match::successor).equals(node.machine())) {
+        if (isSameMachine(old, node)) {
             return Optional.of("machine");
         }
-        return Collections.disjoint(addresses(old, before.topology()), addresses(node, after.topology())) ? Optional.empty()
-                : Optional.of("address");
+        return sharedAddresses(old, node).isEmpty() ? Optional.empty() : Optional.of("address");
+    }
+
+    private boolean isSameMachine(ClusterNode old, ClusterNode node) {
+        HardwareMatch match = new HardwareMatch(before.topology(), after.topology());
+        return old.machine().isPresent() && old.machine().map(match::successor).equals(node.machine());
+    }
+
+    private List<String> sharedAddresses(ClusterNode old, ClusterNode node) {
+        return addresses(old, before.topology()).stream().filter(addresses(node, after.topology())::contains).sorted().toList();
     }
 
     private static Set<String> addresses(ClusterNode node, Topology topology) {

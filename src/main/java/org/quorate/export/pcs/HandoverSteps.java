@@ -7,6 +7,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.nodes.Node;
 import org.quorate.export.change.Handover;
 import org.quorate.export.pcs.command.ShellQuoting;
+import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.Host;
 import org.quorate.model.Machine;
@@ -47,6 +48,9 @@ final class HandoverSteps {
         List<ManualStep> steps = new ArrayList<>();
         String old = handover.old().name();
         Optional<String> member = clusterNode(handover);
+        if (member.filter(this::leavesBeforeItsHeirJoins).isPresent()) {
+            return List.of();
+        }
         if (member.isPresent()) {
             if (!canPause(member.get())) {
                 return List.of(ManualStep.before(("Split this change, and do not run this script: %s needs the name or address of %s. "
@@ -79,6 +83,12 @@ final class HandoverSteps {
                 + " the current data of %s to %s%s. Shut down %1$s, and keep it off, because its name or address must not exist twice. "
                         .formatted(old, label(heir), software)
                 + (isManagedVm ? "Shut down the new VM too, because the cluster must start it." : "Then start the new machine.");
+    }
+
+    /// The script has its own step for that, between two functions.
+    private boolean leavesBeforeItsHeirJoins(String node) {
+        CorosyncChange change = CorosyncChange.of(Design.of(before.topology()), Design.of(after.topology()));
+        return change.takeovers().stream().anyMatch(takeover -> takeover.old().equals(node));
     }
 
     /// Whether a cluster node continues on the new machine, and quorum does without all such nodes until the push.

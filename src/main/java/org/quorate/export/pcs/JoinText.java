@@ -41,6 +41,8 @@ record JoinText(List<Part> parts, List<Step> entries, CorosyncChange change, Spe
         text.function(CorosyncText.commandsOf(JOIN), () -> writeCommands(text));
         CorosyncText corosync = new CorosyncText(change, text, spelling);
         text.lines("\n" + JOIN + "() {");
+        List<String> replaced = change.takeovers().stream().map(Departure.Takeover::old).distinct().toList();
+        text.inside(replaced.isEmpty() ? List.of() : spelling.command("require_shut_down", replaced));
         change.joining().forEach((name, addresses) -> text.inside(spelling.command("log_in", List.of(name, "addr=" + addresses
                 .getFirst()))));
         if (!change.commandsOf(JOIN).isEmpty()) {
@@ -53,6 +55,9 @@ record JoinText(List<Part> parts, List<Step> entries, CorosyncChange change, Spe
         } else {
             corosync.ifStopped("Stopped while nodes were joining. Add the missing ones with the pcs commands of join_commands.");
             text.line(INDENTATION + CorosyncText.commandsOf(JOIN));
+            corosync.ifStopped(
+                    "The new nodes are in corosync.conf. Once they are online, finish with a new script from the cluster's files.");
+            text.line(INDENTATION + "retry have_joined");
         }
         text.lines(INDENTATION + "echo \"No resources run on the new nodes until the push.\"\n}");
     }

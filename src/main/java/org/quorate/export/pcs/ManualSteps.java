@@ -53,6 +53,7 @@ final class ManualSteps {
                 .before("Plan for downtime: %s %s".formatted(downtime, corosync.whyNodesLeaveFirst().orElse("")).strip()))));
         run(ScsiDeviceUpdates.ADD, disks.needs(ScsiDeviceUpdates.ADD));
         run(CorosyncChange.LIVE, !corosync.leavesLast() && !corosync.commandsOf(CorosyncChange.LIVE).isEmpty());
+        add(corosync.takeovers().stream().map(Departure.Takeover::step).toList());
         stopAt(Position.BEFORE_JOIN);
         run(CorosyncChange.JOIN, !corosync.joining().isEmpty() && !corosync.joinsStopped());
         stopAt(Position.BEFORE_PUSH);

@@ -59,7 +59,7 @@ public final class OperatorSettings {
     /// @param key       that of its [OperatorSetting]
     /// @param command   ends the setting
     /// @param isRemoved whether the later configuration lacks its owner
-    record Unmanaged(SettingOwner owner, String key, String command, boolean isRemoved) {
+    record Unmanaged(SettingOwner owner, String name, String key, String command, boolean isRemoved) {
     }
 
     private OperatorSettings(Topology earlier, Topology later) {
@@ -75,6 +75,15 @@ public final class OperatorSettings {
     /// Returns the maintenance and unmanaged states of the earlier design, whether or not the later one has them.
     static List<Unmanaged> unmanaged(Topology later, Topology earlier) {
         return List.copyOf(read(later, earlier).unmanaged);
+    }
+
+    /// Returns the configuration once all maintenance has ended and everything is managed.
+    public static Topology allManaged(Topology topology) {
+        Topology managed = topology;
+        for (Unmanaged setting : unmanaged(topology, topology)) {
+            managed = with(managed, setting.owner(), setting.name(), Optional.empty());
+        }
+        return managed;
     }
 
     /// Returns those of the settings that a numbered step of the change ends, so that resources can leave a node.
@@ -155,7 +164,7 @@ public final class OperatorSettings {
     private void addValues(SettingOwner owner, Optional<SettingOwner> successor, Set<String> overruled) {
         List<NvSet> sets = owner.sets(earlier);
         for (String name : owner.settings()) {
-            NvSet.text(sets, name).filter(value -> preventsStop(name, value)).ifPresent(value -> unmanaged.add(new Unmanaged(owner,
+            NvSet.text(sets, name).filter(value -> preventsStop(name, value)).ifPresent(value -> unmanaged.add(new Unmanaged(owner, name,
                     owner.key(name), ShellQuoting.words(ending(owner, name, value, isFenceDevice(owner))), successor.isEmpty())));
             boolean isSpecified = successor.filter(each -> NvSet.names(each.sets(later.topology()), name)).isPresent();
             if (isSpecified || overruled.contains(name) || isLeftByScript(sets, name)) {

@@ -186,7 +186,8 @@ final class RemoteNodeSteps {
         // Measured with Pacemaker 2.1.5: a new remote-addr only reloads the connection, which stays at the old address.
         return List.of(ManualStep.after(("Make the new address of %s permanent, and restart its VM: pcs resource restart %s. "
                 + "This interrupts its services. Until then, Pacemaker stays connected to %s.")
-                .formatted(daemon.node(), ShellQuoting.word(daemon.resource()), old.address())));
+                .formatted(daemon.node(), ShellQuoting.word(daemon.resource()), old.address()))
+                .cautioning("The restart of %s interrupts the services on %s.".formatted(daemon.resource(), daemon.node())));
     }
 
     /// The daemon listens on one port, and reads it when it starts. A guest node's connection can be stopped only with its VM.

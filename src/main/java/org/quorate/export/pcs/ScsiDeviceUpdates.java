@@ -63,7 +63,10 @@ public final class ScsiDeviceUpdates {
 
     /// @param status of the cluster that has the earlier design
     public static ScsiDeviceUpdates between(Topology before, Topology after, Optional<Observed> status) {
-        String pcs = ClusterSoftware.of(before.target().pcs().isEmpty() && after.target().pcs().isPresent() ? after : before).pcs();
+        String installed = ClusterSoftware.of(before).pcs();
+        String designed = ClusterSoftware.of(after).pcs();
+        // A cluster's files show only the series of pcs.
+        String pcs = designed.startsWith(installed) ? designed : installed;
         Optional<ScsiUpdateSupport> support = ScsiUpdateSupport.of(ClusterSoftware.of(before), pcs);
         if (support.isEmpty()) {
             return NONE;

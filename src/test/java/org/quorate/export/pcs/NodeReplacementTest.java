@@ -164,6 +164,30 @@ class NodeReplacementTest {
     }
 
     @Test
+    void aNewNodeThatDoesNotJoinStopsEachFunction() throws IOException, UnusableFileException {
+        ClusterOnAFile cluster = cluster(OLD, NEW.replace("nodeId: 4", "nodeId: 3"));
+
+        Outcome join = cluster.run("started oak1 oak2; stand_in sleep <<<:; UNREACHABLE=oak4 bash change.bash join");
+        Outcome push = cluster.run("""
+                echo join >"verify-$(cksum <change.bash | cut -d' ' -f1).done"
+                bash change.bash build; UNREACHABLE=oak4 bash change.bash push""");
+
+        assertThat(List.of(join, push)).allSatisfy(outcome -> assertThat(outcome.error()).contains("oak4 has not joined"));
+        assertThat(cluster.cib()).doesNotContain("standby");
+    }
+
+    @Test
+    void theOldMachineMustGiveUpTheAddressBeforeTheNewNodeJoins() throws IOException, UnusableFileException {
+        String reusing = NEW.replace("100.4", "100.2");
+        ClusterOnAFile cluster = cluster(OLD, reusing);
+
+        assertThat(String.join("\n", steps(OLD, reusing))).containsSubsequence("script: corosync",
+                "shut down oak2 and keep it off. Then give 198.51.100.2 to oak4", "script: join");
+        assertThat(cluster.run("started oak1; bash change.bash join").error()).contains("The machine of oak2 still answers");
+        assertThat(cluster.calls()).isEmpty();
+    }
+
+    @Test
     void theScriptEndsWithTheDesignAndCanRollBack() throws IOException, UnusableFileException {
         Outcome outcome = cluster(OLD, NEW).run("""
                 started oak1 oak2
