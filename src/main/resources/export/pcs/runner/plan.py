@@ -149,7 +149,7 @@ class Plan:
         if sign == "~" and is_monitored(self.old, name) and not is_monitored(self.new, name):
             print("      ! it is no longer monitored: Pacemaker will not detect its failure")
         if sign == "-" and self.old[name].get("meta target-role") == "Stopped" and id_of(name) not in self.renamed:
-            print("      ! it is disabled, and a resource that replaces it will start")
+            print("      ! it is disabled; if another resource replaces it, that one will start")
         if any(change.is_hidden and change.sign == "~" for change in changes):
             risk = ": with a wrong one, fencing fails" if self.kind_of(name) == FENCE_DEVICE else ""
             print("      ! this script does not test the secret" + risk)

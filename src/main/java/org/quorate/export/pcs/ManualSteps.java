@@ -49,8 +49,11 @@ final class ManualSteps {
         ScsiDeviceUpdates disks = ScsiDeviceUpdates.between(before.topology(), after.topology(), status);
 
         add(at(Moment.BEFORE, groups));
-        corosync.downtime(Facts.of(before.topology(), status)).ifPresent(downtime -> add(List.of(ManualStep
-                .before("Plan for downtime: %s %s".formatted(downtime, corosync.whyNodesLeaveFirst().orElse("")).strip()))));
+        Optional<String> whyNodesLeaveFirst = corosync.whyNodesLeaveFirst();
+        corosync.downtime(Facts.of(before.topology(), status))
+                .map(downtime -> "Plan for downtime: %s %s".formatted(downtime, whyNodesLeaveFirst.orElse("")).strip())
+                .or(() -> whyNodesLeaveFirst.map("Plan for less redundancy: "::concat))
+                .ifPresent(step -> add(List.of(ManualStep.before(step))));
         run(ScsiDeviceUpdates.ADD, disks.needs(ScsiDeviceUpdates.ADD));
         run(CorosyncChange.LIVE, !corosync.leavesLast() && !corosync.commandsOf(CorosyncChange.LIVE).isEmpty());
         add(corosync.takeovers().stream().map(Departure.Takeover::step).toList());

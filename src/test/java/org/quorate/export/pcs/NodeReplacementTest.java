@@ -142,6 +142,14 @@ class NodeReplacementTest {
     }
 
     @Test
+    void saysHowToAvoidThatTheOldNodeLeavesFirstEvenIfNoServiceStops() throws UnusableFileException {
+        String apart = ".*(constraints|apart).*\n";
+
+        assertThat(steps(OLD.replaceAll(apart, ""), NEW.replaceAll(apart, "").replace("nodeId: 4", "nodeId: 2")))
+                .anyMatch(step -> step.contains("only 1 node") && step.contains("give oak4 an unused nodeId"));
+    }
+
+    @Test
     void nothingChangesBeforeTheNewHostHasPassedItsChecks() throws IOException, UnusableFileException {
         ClusterOnAFile cluster = cluster(OLD, NEW.replace("nodeId: 4", "nodeId: 2"));
         Outcome withoutLogin = cluster.run("started oak1 oak2; STRANGER=oak4 HACLUSTER_PASSWORD=wrong bash change.bash corosync");
