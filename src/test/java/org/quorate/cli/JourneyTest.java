@@ -16,6 +16,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.RealTool;
 import org.quorate.cli.output.Streams;
+import org.w3c.dom.Comment;
+import org.w3c.dom.Document;
+import org.w3c.dom.Node;
 import org.xmlunit.assertj3.XmlAssert;
 
 /// What a newcomer does: imports a cluster that exists, sees findings, fixes one, exports, and has real pcs build it.
@@ -56,8 +59,14 @@ class JourneyTest {
     void aClusterComesBackThroughItsDesign(Path example) {
         assertThat(run("import", example.toString(), "-o", file("d.yaml"), "--keep-secrets")).isZero();
         assertThat(run("export", file("d.yaml"), "--format", "cib", "-o", file("cib.xml"))).isZero();
-        XmlAssert.assertThat(folder.resolve("cib.xml")).and(example).withNodeFilter(node -> !"status".equals(node.getNodeName()))
+        XmlAssert.assertThat(folder.resolve("cib.xml")).and(example)
+                .withNodeFilter(node -> !"status".equals(node.getNodeName()) && !isInstruction(node))
                 .ignoreWhitespace().areIdentical();
+    }
+
+    /// The command that applies the file follows the CIB.
+    private static boolean isInstruction(Node node) {
+        return node instanceof Comment && node.getParentNode() instanceof Document;
     }
 
     private String file(String name) {
