@@ -91,7 +91,7 @@ class ChangeLawTest {
         ClusterOnAFile cluster = cluster("from-" + old, running);
         Files.writeString(cluster.folder().resolve("change.bash"), script.out());
 
-        Outcome built = cluster.run("bash change.bash build");
+        Outcome built = cluster.run("FROZEN=yes bash change.bash build");
         if (built.exit() != 0) {
             boolean isTrue = (built.error().contains("because they are unmanaged") && change.mayRemoveUnmanaged())
                     || (built.error().contains("(blocked)") && change.unmanagedServices().anyMatch(built.error()::contains))

@@ -327,7 +327,7 @@ class ChangeScriptTest {
     void aNodeThatIsAwayIsNamedAndItsReturnOutdatesTheBuild() throws IOException {
         Outcome outcome = onACluster("""
                 live constraint location db prefers node2
-                started node1; bash change.bash build; crm_simulate -x live.xml -u node2 -O live.xml; bash change.bash push""");
+                started node1; bash change.bash build; crm_simulate -x live.xml -u node2 -O live.xml; FROZEN=yes bash change.bash push""");
 
         assertThat(outcome.output()).contains("node node2 is not online");
         assertNotPushed(outcome, "The cluster has changed since the plan");
