@@ -43,7 +43,7 @@ require_new_host() {
     show helper new-host before.xml "$@"
 }
 
-# require_shut_down NODE...: their addresses go to new nodes. pcs would otherwise add the old machine under the new name.
+# require_shut_down NODE...: new nodes get their addresses, so pcs would add the old machine under a new name.
 require_shut_down() {
     local name
     for name; do
@@ -60,7 +60,7 @@ have_joined() {
     for name in "${NEW_NODES[@]}"; do
         read -ra members < <(crm_node --partition) || true
         contains "$name" "${members[@]}" && continue
-        echo "$name has not joined. Check its addresses and firewall with 'corosync-cfgtool -s', and start it if necessary."
+        echo "$name has not joined. Check that it runs, and check its links with 'corosync-cfgtool -s'."
         return 1
     done
 }

@@ -145,7 +145,8 @@ class DamageLawTest {
         Design design = RandomShop.of(seed);
         return switch (original) {
             case PCS_COMMANDS -> script(random);
-            case CRM_COMMANDS -> statements(design).replaceAll("\\s*\\\\\n\\s*", " ").replaceAll("(?m)^(xml|acl_target|do-not-load) .*\n", "")
+            case CRM_COMMANDS -> statements(design).replaceAll("\\s*\\\\\n\\s*", " ").replaceAll("(?m)^(xml|acl_target|do-not-load) .*\n",
+                    "")
                     .replaceAll("\".*\"", "\"'two words'\"")
                     .replaceAll("[$#<>()]", "\\\\$0").replaceAll("(?m)^", "crm configure ");
             case CRM_LISTING -> statements(design);
