@@ -79,7 +79,7 @@ To finish, $TO_FINISH."
 
 # shellcheck disable=SC2034  # on_exit reads CHANGED
 push() {
-    require_idle
+    require_stable
     forget_departed_before_push
     if [[ -z $OFFLINE ]]; then must helper stages before.xml new.xml; fi
     keep_former

@@ -77,11 +77,11 @@ Run the script on an online node, or start the cluster with 'pcs cluster start -
     fi
 }
 
-# The first call tells whether the cluster runs at all.
-read_idle_cluster() {
+# Reads twice: first to stop if the cluster does not run, and again once it is stable.
+read_stable_cluster() {
     read_present
     if ! is_live; then return; fi
-    require_idle
+    require_stable
     rm before.xml
     read_present
 }
@@ -142,7 +142,7 @@ sbd_runs() {
 }
 
 build() {
-    read_idle_cluster
+    read_stable_cluster
     if [[ -n $BACK ]]; then build_from_backup; else build_from_design; fi
     complete_copy
 }

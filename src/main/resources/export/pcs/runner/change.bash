@@ -35,7 +35,7 @@ build_change() {
     if [[ -n ${1-} ]]; then
         OFFLINE=$(cd "$START_DIR" && realpath -e -- "$1") || stop "Specify a CIB file, or none to read the cluster."
     fi
-    read_idle_cluster
+    read_stable_cluster
     must helper start-change before.xml new.xml
     ADVICE="If the cluster differs from the old design, create the script again from the cluster's files."
     run_commands configuration
@@ -132,7 +132,7 @@ run_function() {
     case $1 in
         build | push | verify | back) "$1_change" "${@:2}" ;;
         *)
-            if read_status state.xml 2>/dev/null; then require_idle; fi
+            if read_status state.xml 2>/dev/null; then require_stable; fi
             remember_status
             "$1"
             remember_function "$1"

@@ -44,7 +44,7 @@ require_pushed() {
 }
 
 remove_unused_fencing() {
-    read_present
+    read_stable_cluster
     push_commands after_removal "The nodes are removed, but their fencing may remain. To finish, $TO_FINISH."
 }
 
@@ -96,7 +96,7 @@ confirm_removal() {
 
 # Precedes a push that may remove the fence devices of cluster nodes.
 warn_of_present_nodes() {
-    if [[ " ${FUNCTIONS[*]} " == *' push corosync '* ]]; then return; fi
+    if [[ " ${FUNCTIONS[*]} " == *' push '*'corosync '* ]]; then return; fi
     if is_live && ! capture helper unlisted present.conf "${REMOVED_NODES[@]}"; then
         say "Warning: corosync.conf still lists a node that this change removes, so the push can leave it unfenced." >&2
         say "Finish the earlier numbered steps, and run build again." >&2

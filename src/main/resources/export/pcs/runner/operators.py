@@ -80,22 +80,30 @@ def show_changed(old_file, new_file):
 
 
 def remove_outdated(backup, present):
-    """Removes the settings that operators have changed or ended since the backup. keep then adds the present ones."""
-    outdated = changed(backup, present)
+    """Removes the settings that operators have changed or ended since the backup. keep then adds the present ones.
+
+    An object that the cluster lacks keeps its settings, because no operator has ended them.
+    """
+    outdated, present_owners = changed(backup, present), owners_in(present)
     for constraint in bans_and_moves(backup):
-        if ("constraint", constraint.get("id")) in outdated:
+        if ("constraint", constraint.get("id")) in outdated and ("resource", constraint.get("rsc")) in present_owners:
             backup.find("constraints").remove(constraint)
     for (kind, name), owner in owners_in(backup).items():
+        if (kind, name) not in present_owners:
+            continue
         for values, pair in settings_of(kind, name, owner):
             if (kind, name, pair.get("name")) in outdated:
                 if (pair.get("name"), pair.get("value")) == ("is-managed", "false"):
-                    resume_monitors(owner)
+                    resume_monitors(owner, present_owners[kind, name])
                 values.remove(pair)
 
 
-def resume_monitors(resource):
-    for monitor in resource.findall(".//op[@name='monitor'][@enabled='false']"):
-        del monitor.attrib["enabled"]
+def resume_monitors(resource, present_resource):
+    disabled = ".//op[@name='monitor'][@enabled='false']"
+    still_disabled = {monitor.get("id") for monitor in present_resource.findall(disabled)}
+    for monitor in resource.findall(disabled):
+        if monitor.get("id") not in still_disabled:
+            del monitor.attrib["enabled"]
 
 
 def keep(new, old):

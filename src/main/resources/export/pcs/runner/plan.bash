@@ -4,7 +4,7 @@
 readonly NO_CHANGE=0 ONLY_ADDS=3 CHANGES=4 REMOVES=5
 
 # Precedes each plan and push, because a push aborts the present transition. If that migrates a VM, its guest is fenced.
-require_idle() {
+require_stable() {
     local timeout=${SETTLE_TIMEOUT:-600}
     if ! is_live || [[ -n $ACCEPTS_PENDING ]] || capture crm_resource --wait --timeout=3s; then return; fi
     say "Pacemaker has pending actions. Waiting up to $timeout s (SETTLE_TIMEOUT) until the cluster is stable."
@@ -142,7 +142,7 @@ reread() {
 
 # The configuration or the status of a node may have changed while the script waited for approval.
 require_same_plan() {
-    require_idle
+    require_stable
     reread before.xml
     complete_copy
     predict_effects

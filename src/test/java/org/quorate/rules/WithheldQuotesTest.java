@@ -9,6 +9,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.designfile.DesignText;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Primitive;
+import org.quorate.simulate.trial.MaskedDesign;
 
 class WithheldQuotesTest {
 
@@ -20,6 +21,15 @@ class WithheldQuotesTest {
         CheckResult shown = WithheldQuotes.maskedIn(facts, WithheldQuotesTest::skipped);
 
         assertThat(shown.unjudged()).extracting(CheckResult.Unjudged::reason).containsExactly("(withheld) is unknown.");
+    }
+
+    /// The lower case of this letter is two characters.
+    @Test
+    void aValueWithADottedCapitalIsMasked() throws UnusableFileException {
+        String text = "quorate: 9\ncluster: {resources: [{primitive: db, agent: 'ocf:site:db', parameters: {dsn: İzmir7x}}]}";
+        Facts facts = Facts.of(DesignText.parse("db.yaml", text).design().topology());
+
+        assertThat(MaskedDesign.of(facts).shown("dsn is İzmir7x.")).isEqualTo("dsn is (withheld).");
     }
 
     private static CheckResult skipped(Facts facts) {

@@ -66,7 +66,7 @@ public final class ScsiDeviceUpdates {
         String installed = ClusterSoftware.of(before).pcs();
         String designed = ClusterSoftware.of(after).pcs();
         // A cluster's files show only the series of pcs.
-        String pcs = designed.startsWith(installed) ? designed : installed;
+        String pcs = designed.startsWith(installed + ".") ? designed : installed;
         Optional<ScsiUpdateSupport> support = ScsiUpdateSupport.of(ClusterSoftware.of(before), pcs);
         if (support.isEmpty()) {
             return NONE;

@@ -19,10 +19,10 @@ public final class MaskedDesign {
     private static final int SHORTEST_ITEM = 4;
 
     /// A rule may change the case of what it quotes.
-    private record Quote(String text, String mask) {
+    private record Quote(String text, String lowerCase, String mask) {
 
-        Quote {
-            text = text.toLowerCase(Locale.ROOT);
+        Quote(String text, String mask) {
+            this(text, text.toLowerCase(Locale.ROOT), mask);
         }
 
         String maskedIn(String sentence) {
@@ -61,7 +61,7 @@ public final class MaskedDesign {
         String shown = sentence;
         String lowerCase = sentence.toLowerCase(Locale.ROOT);
         for (Quote quote : quotes) {
-            shown = lowerCase.contains(quote.text()) ? quote.maskedIn(shown) : shown;
+            shown = lowerCase.contains(quote.lowerCase()) ? quote.maskedIn(shown) : shown;
         }
         return shown;
     }

@@ -266,6 +266,28 @@ class ChangeVerificationTest {
     }
 
     @Test
+    void backWithoutItsListOfSettingsRestoresARemovedResourceAsDisabled() throws IOException {
+        ClusterOnAFile cluster = changing(cluster().resource("batch", "ocf:pacemaker:Dummy"), cluster());
+        run(cluster, 0, "started; live resource disable batch; live resource ban batch node1; settle; " + BUILD_AND_PUSH);
+
+        run(cluster, 0, "rm former-*.settings; bash change.bash back former-*.xml");
+
+        assertThat(run(cluster, 0, "crm_mon -1r").output()).containsPattern("batch.*Stopped \\(disabled\\)");
+        assertThat(cluster.cib()).contains("cli-ban-batch-on-node1");
+    }
+
+    @Test
+    void backKeepsAMonitorDisabledThatTheClusterStillHasDisabled() throws IOException {
+        ClusterOnAFile cluster = changing(cluster().property("batch-limit", "5"));
+        run(cluster, 0, "started; live resource op add web monitor interval=77s enabled=false; live resource unmanage web; "
+                + BUILD_AND_PUSH);
+
+        run(cluster, 0, "live resource manage web; bash change.bash back former-*.xml");
+
+        assertThat(cluster.cib()).contains("enabled=\"false\"").doesNotContain("is-managed");
+    }
+
+    @Test
     void backAsksAtATerminal() throws IOException {
         ClusterOnAFile cluster = changing(cluster().property("batch-limit", "5"));
         run(cluster, 0, "started; " + BUILD_AND_PUSH);
